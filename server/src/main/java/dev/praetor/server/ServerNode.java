@@ -156,6 +156,7 @@ public final class ServerNode implements AutoCloseable {
         StateReplacement replacement = new StateReplacement();
         AclChanges aclChanges = new AclChanges(tools.watchExecutor());
         listeners.add("leader", (_, _) -> {}, _ -> replacement.onReplaced());
+        listeners.add("heap", new StateMemory());
         listeners.add("watches", watches);
         listeners.add("acl_changes", (_, changes) -> aclChanges.committed(changes), _ -> aclChanges.replaced());
         listeners.add("raft_metrics", new CommitMetrics(tools.logObserver()));

@@ -15,6 +15,7 @@ import dev.praetor.agent.telemetry.GrpcTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.tls.ServerTls;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.http2.GrpcLimits;
@@ -146,7 +147,7 @@ final class GrpcPorts {
                 .withPreface(handshake.compareTo(defaults.preface()) > 0 ? handshake : defaults.preface())
                 .withConnectionsPerClient(httpConnections <= 0 ? 0 : Math.max(CONNECTIONS_PER_CLIENT, httpConnections))
                 // A separate budget keeps these ports from crowding out the client agents on the server port.
-                .withMemory(defaults.memory() / 2);
+                .withMemory(HeapShare.GRPC_PORTS.bytes());
     }
 
     private void close() {

@@ -16,13 +16,27 @@ public final class BoundedCache<K, V> {
     private final LinkedHashMap<K, Sized<V>> entries = new LinkedHashMap<>();
     private final int maxEntries;
     private final long maxBytes;
+    private final @Nullable HeapPool memory;
     private long bytes;
 
     private record Sized<V>(V value, long bytes) {}
 
+    /** Creates a cache whose limit is small enough for the heap's reserve. */
     public BoundedCache(int maxEntries, long maxBytes) {
         this.maxEntries = maxEntries;
         this.maxBytes = maxBytes;
+        this.memory = null;
+    }
+
+    /**
+     * Creates a cache that takes a share of the heap, and holds less when the heap is needed for something else.
+     *
+     * @param onPressure must call {@link #trim}
+     */
+    public BoundedCache(int maxEntries, HeapShare share, long maxBytes, Runnable onPressure) {
+        this.maxEntries = maxEntries;
+        this.maxBytes = maxBytes;
+        this.memory = HeapPool.ofCache(share, maxBytes, onPressure);
     }
 
     public synchronized @Nullable V get(K key) {
@@ -38,7 +52,7 @@ public final class BoundedCache<K, V> {
     public synchronized void put(K key, V value, long size) {
         makeRoom(key, size, _ -> true);
         Sized<V> replaced = entries.put(key, new Sized<>(value, size));
-        bytes += size - (replaced == null ? 0 : replaced.bytes());
+        count(size - (replaced == null ? 0 : replaced.bytes()));
     }
 
     /**
@@ -49,14 +63,24 @@ public final class BoundedCache<K, V> {
     public synchronized boolean makeRoom(K key, long size, Predicate<V> evict) {
         Sized<V> present = entries.get(key);
         long growth = size - (present == null ? 0 : present.bytes());
+        return evict(key, present == null ? 1 : 0, growth, evict);
+    }
+
+    /** Evicts entries until the rest fit, as {@link #makeRoom} does. */
+    public synchronized void trim(Predicate<V> evict) {
+        evict(null, 0, 0, evict);
+    }
+
+    private boolean evict(@Nullable K spared, int added, long growth, Predicate<V> evict) {
+        long allowed = memory == null ? maxBytes : memory.allowance();
         Iterator<Map.Entry<K, Sized<V>>> oldestFirst = entries.entrySet().iterator();
-        while ((present == null && entries.size() >= maxEntries) || bytes + growth > maxBytes) {
+        while (entries.size() > maxEntries - added || bytes + growth > allowed) {
             if (!oldestFirst.hasNext()) {
                 return false;
             }
             Map.Entry<K, Sized<V>> oldest = oldestFirst.next();
-            if (!oldest.getKey().equals(key) && evict.test(oldest.getValue().value())) {
-                bytes -= oldest.getValue().bytes();
+            if (!oldest.getKey().equals(spared) && evict.test(oldest.getValue().value())) {
+                count(-oldest.getValue().bytes());
                 oldestFirst.remove();
             }
         }
@@ -65,7 +89,14 @@ public final class BoundedCache<K, V> {
 
     public synchronized void remove(K key) {
         Sized<V> removed = entries.remove(key);
-        bytes -= removed == null ? 0 : removed.bytes();
+        count(removed == null ? 0 : -removed.bytes());
+    }
+
+    private void count(long growth) {
+        bytes += growth;
+        if (memory != null) {
+            memory.set(bytes);
+        }
     }
 
     /** Returns a copy of the values, least recently read first. */

@@ -18,7 +18,7 @@ public final class Headroom {
 
     /** The heap of this process. */
     public static final Headroom PROCESS =
-            new Headroom(Runtime.getRuntime().maxMemory(), HeapShare::used, System::gc, System::nanoTime);
+            new Headroom(HeapShare.heap(), HeapShare::used, System::gc, System::nanoTime);
 
     private static final long MIN_REUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 

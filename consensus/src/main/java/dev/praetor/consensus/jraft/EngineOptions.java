@@ -20,12 +20,12 @@ final class EngineOptions {
      * default of 256 makes an unreachable follower expensive. A request holds up to {@link #REQUEST_BYTES} and one
      * more entry of up to 1 MiB, in two copies, so a follower takes about a twelfth of the leader's heap at most.
      */
-    private static final int PIPELINE_DEPTH = Math.clamp(HeapShare.of(32) >> 20, 3, 16);
+    private static final int PIPELINE_DEPTH = (int) (HeapShare.RAFT_PIPELINE.bytes() >> 20);
 
     private static final int REQUEST_BYTES = 256 << 10;
 
     /** The limit for entries that are on disk and stay in memory because they have not been applied yet. */
-    static final long LOG_CACHE_BYTES = HeapShare.of(32);
+    static final long LOG_CACHE_BYTES = HeapShare.RAFT_LOG_CACHE.bytes();
 
     private EngineOptions() {}
 

@@ -272,7 +272,7 @@ final class RaftStateMachine extends StateMachineAdapter {
      * the new state. Garbage counts as used memory, because waiting needlessly is cheaper than repeated collections.
      */
     private void makeRoom() {
-        if (HeapShare.used() > 2 * HeapShare.of(3) && published.withdraw()) {
+        if (HeapShare.free() < HeapShare.SNAPSHOT_INSTALL.bytes() && published.withdraw()) {
             LOG.info("pausing reads until the Raft snapshot is loaded, to free the memory of the previous state");
             machine.discard();
             listener.discarded();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Meter {
 
     /** A tree takes about 16 times the size of its encoding, so a higher limit would only delay the encoder's error. */
-    public static final long LIMIT = Math.min(16L * Encoder.MAX_BYTES, HeapShare.of(4));
+    public static final long LIMIT = Math.min(16L * Encoder.MAX_BYTES, HeapShare.ENVOY_RESOURCE.bytes());
 
     /** The approximate size of a field, with its share of the message. */
     private static final int FIELD_BYTES = 80;

@@ -16,7 +16,7 @@ public final class CapacityTag {
 
     /** The capacity of this process in bytes. */
     public static final long LOCAL =
-            capacity(HeapShare.of(1), System.getProperty("java.vm.compressedOopsMode") != null);
+            capacity(HeapShare.heap(), System.getProperty("java.vm.compressedOopsMode") != null);
 
     private CapacityTag() {}
 
@@ -26,7 +26,7 @@ public final class CapacityTag {
      * @param compressedReferences false with ZGC and from 32 GB, where rows are up to half as large again as estimated
      */
     static long capacity(long heap, boolean compressedReferences) {
-        long bytes = Math.clamp((heap - BASELINE) / 3 * 2, heap / 8, heap / 2);
+        long bytes = Math.clamp((heap - BASELINE) / 3 * 2, heap / 8, HeapShare.STATE.bytesOf(heap));
         return Math.max(1, (compressedReferences ? bytes : bytes / 3 * 2) >> 20) << 20;
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class StreamReader {
 
     /** The maximum message size, before and after decryption and decompression. Each of those copies it. */
-    public static final int MAX_BYTES = Math.clamp(HeapShare.of(16), 4 << 20, 20 << 20);
+    public static final int MAX_BYTES = (int) HeapShare.GOSSIP_MESSAGE.bytes();
 
     private static final String EOF = "EOF";
 

@@ -1,5 +1,6 @@
 package dev.praetor.gossip.transport;
 
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +13,8 @@ final class StreamBudget {
     /** Higher than memberlist's limit on concurrent push/pulls, so that memberlist reports that limit itself. */
     private static final int MAX_STREAMS = 512;
 
-    static final long MAX_BYTES = Math.clamp(HeapShare.of(8), 8 << 20, 64 << 20);
-
+    private final HeapPool memory = HeapPool.of(HeapShare.GOSSIP_STREAMS);
     private int streams;
-    private long bytes;
 
     /** One stream's share of the budget. */
     final class Share {
@@ -26,10 +25,9 @@ final class StreamBudget {
         /** Reserves more bytes. Returns false if the budget is exhausted. */
         boolean reserve(long more) {
             synchronized (StreamBudget.this) {
-                if (ended || bytes + more > MAX_BYTES) {
+                if (ended || !memory.tryReserve(more, held + more)) {
                     return false;
                 }
-                bytes += more;
                 held += more;
                 return true;
             }
@@ -40,7 +38,7 @@ final class StreamBudget {
             synchronized (StreamBudget.this) {
                 if (!ended) {
                     ended = true;
-                    bytes -= held;
+                    memory.release(held);
                     streams--;
                 }
             }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.time.Clock;
 import dev.praetor.build.Seed;
 import dev.praetor.gossip.codec.CodecException;
@@ -170,11 +172,11 @@ final class NettyTransportTest {
     void streamsBeyondTheBudgetAreClosed() throws Exception {
         StreamBudget budget = new StreamBudget();
         StreamBudget.Share share = budget.open();
-        assertThat(share.reserve(StreamBudget.MAX_BYTES - 1)).isTrue();
+        assertThat(share.reserve(HeapShare.GOSSIP_STREAMS.bytes() - 1)).isTrue();
         StreamBudget.Share other = budget.open();
-        assertThat(other.reserve(2)).isFalse();
+        assertThat(other.reserve(HeapPool.SMALL + 1)).isFalse();
         share.release();
-        assertThat(other.reserve(2)).isTrue();
+        assertThat(other.reserve(HeapPool.SMALL + 1)).isTrue();
         int opened = 1;
         while (budget.open() != null) {
             opened++;

@@ -2,6 +2,7 @@ package dev.praetor.interop.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.build.GeneratedFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * <ul>
  *   <li>{@code {{format Class.CONSTANT}}} reads a constant, optionally followed by {@code .field}.
  *   <li>{@code {{format Class: code}}} reads the number at {@code #} in a piece of the class's source. It serves limits
- *       that depend on the heap size or have no constant.
+ *       that have no constant.
  * </ul>
  */
 final class LimitsPageTest {
@@ -42,10 +43,18 @@ final class LimitsPageTest {
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("/reference/limits.txt"))) {
             String page = PLACEHOLDER
                     .matcher(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-                    .replaceAll(this::fill);
+                    .replaceAll(this::fill)
+                    .replace("{{heap shares}}", heapShares());
             assertThat(page).doesNotContain("{{");
             GeneratedFile.check("docs/reference/limits.md", page);
         }
+    }
+
+    private static String heapShares() {
+        return Arrays.stream(HeapShare.values())
+                .map(share -> "| %s | %s | %s |"
+                        .formatted(share.contents(), share.kind().name().toLowerCase(Locale.ROOT), share.formula()))
+                .collect(Collectors.joining("\n", "| contents | kind | share of the heap |\n|---|---|---|\n", ""));
     }
 
     private String fill(MatchResult placeholder) {

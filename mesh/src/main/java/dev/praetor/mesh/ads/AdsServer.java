@@ -1,5 +1,6 @@
 package dev.praetor.mesh.ads;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.task.Tasks;
@@ -51,9 +52,7 @@ public final class AdsServer implements BidiStreamHandler {
         context = new AdsStream.Context(
                 agent,
                 new Graphs(agent, pool),
-                new NameBudget(
-                        Runtime.getRuntime().maxMemory() / 8,
-                        Runtime.getRuntime().maxMemory() / 32),
+                new NameBudget(HeapShare.XDS_NAMES.bytes(), HeapShare.PENDING_XDS_NAMES.bytes()),
                 new UpdateLimiter(updatesPerSecond, agent.clock(), agent.timers()),
                 metrics.sample("xds.server.streamStart"),
                 metrics.counter("xds.server.rejected"));

@@ -1,5 +1,7 @@
 package dev.praetor.mesh.ads;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.grpc.Status;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -17,6 +19,7 @@ final class NameBudget {
 
     private final Pool authorized;
     private final Pool pending;
+    private final HeapPool memory;
 
     /** A stream that holds names. */
     interface Holder {
@@ -43,23 +46,32 @@ final class NameBudget {
     NameBudget(long authorizedLimit, long pendingLimit) {
         authorized = new Pool(authorizedLimit);
         pending = new Pool(pendingLimit);
+        memory = HeapPool.of(HeapShare.XDS_NAMES, authorizedLimit);
     }
 
     /** Changes one stream's share. Returns the error with which it must end, or {@code null}. */
     synchronized @Nullable Status resize(Holder holder, boolean isAuthorized, long bytes) {
         if (bytes > MAX_STREAM_BYTES) {
-            return exceeded("one xDS stream", MAX_STREAM_BYTES);
+            return exceeded("one xDS stream", MAX_STREAM_BYTES + " bytes");
         }
         authorized.set(holder, isAuthorized ? bytes : 0);
         pending.set(holder, isAuthorized ? 0 : bytes);
         if (authorized.used > authorized.limit) {
             release(holder);
-            return exceeded("all xDS streams", authorized.limit);
+            return exceeded("all xDS streams", authorized.limit + " bytes");
+        }
+        long growth = authorized.used - memory.reserved();
+        if (growth < 0) {
+            memory.release(-growth);
+        } else if (!memory.tryReserve(growth, bytes)) {
+            Status rejection = exceeded("all xDS streams", memory.describeLimit());
+            release(holder);
+            return rejection;
         }
         while (pending.used > pending.limit && pending.shares.size() > 1) {
             Holder oldest = pending.shares.sequencedKeySet().getFirst();
             release(oldest);
-            oldest.evict(exceeded("the xDS streams that are not authorized yet", pending.limit));
+            oldest.evict(exceeded("the xDS streams that are not authorized yet", pending.limit + " bytes"));
         }
         return null;
     }
@@ -67,11 +79,12 @@ final class NameBudget {
     synchronized void release(Holder holder) {
         authorized.set(holder, 0);
         pending.set(holder, 0);
+        memory.release(memory.reserved() - authorized.used);
     }
 
-    private static Status exceeded(String streams, long bytes) {
+    private static Status exceeded(String streams, String limit) {
         return new Status(
                 Status.Code.RESOURCE_EXHAUSTED,
-                "too many resource names: the subscriptions of " + streams + " may hold " + bytes + " bytes");
+                "too many resource names: the subscriptions of " + streams + " may hold " + limit);
     }
 }

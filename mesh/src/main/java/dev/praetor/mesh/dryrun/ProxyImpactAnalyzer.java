@@ -34,7 +34,7 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
     private final long maxBytes;
 
     public ProxyImpactAnalyzer() {
-        this(HeapShare.of(4));
+        this(HeapShare.DRY_RUN.bytes());
     }
 
     ProxyImpactAnalyzer(long maxBytes) {

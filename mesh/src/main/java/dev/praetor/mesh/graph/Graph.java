@@ -290,7 +290,7 @@ public final class Graph {
         long claimed = 0;
         for (Map.Entry<Node<?>, Long> entry : starved.entrySet()) {
             long size = entry.getValue();
-            if (claimed + size <= memory.available(size)) {
+            if (memory.fits(size, claimed)) {
                 claimed += size;
                 invalidate(entry.getKey());
             }

@@ -1,9 +1,12 @@
 package dev.praetor.mesh.graph;
 
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Bounds the derived values that an agent's graphs hold together. Large values may use only part of the limit, so that
@@ -13,40 +16,73 @@ public final class GraphMemory {
 
     private static final int LARGE_BYTES = 16 << 10;
 
-    private final long limit;
+    /** Other pools do not announce their releases, so values that wait for them are tried again after this time. */
+    private static final long RETRY_SECONDS = 1;
+
+    private final HeapPool memory;
     private final Set<Runnable> waiting = new LinkedHashSet<>();
-    private long used;
+    private boolean retryScheduled;
+
+    /** Whether other pools have kept a value out since the last retry. */
+    private boolean sharedLimitReached;
 
     public GraphMemory() {
-        this(HeapShare.of(3));
+        this(HeapShare.ENVOY_RESOURCES.bytes());
     }
 
     GraphMemory(long limit) {
-        this.limit = limit;
+        this.memory = HeapPool.of(HeapShare.ENVOY_RESOURCES, limit);
     }
 
     /** Replaces a value's size, unless it grows and does not fit. */
     synchronized boolean resize(long from, long to) {
-        if (to > from && to - from > available(to)) {
+        if (to <= from) {
+            memory.release(from - to);
+            return true;
+        }
+        if (memory.reserved() + to - from > limitFor(to)) {
             return false;
         }
-        used += to - from;
-        return true;
+        boolean reserved = memory.tryReserve(to - from, to);
+        sharedLimitReached |= !reserved;
+        return reserved;
     }
 
-    /** Returns the bytes that are left for values of a size. */
-    synchronized long available(long size) {
-        return (size < LARGE_BYTES ? limit : limit / 4 * 3) - used;
+    /** Returns whether a value would fit, after other values have taken {@code claimed} bytes. */
+    synchronized boolean fits(long size, long claimed) {
+        long total = memory.reserved() + claimed + size;
+        if (total > limitFor(size)) {
+            return false;
+        }
+        boolean fits = total <= memory.allowance();
+        sharedLimitReached |= !fits;
+        return fits;
+    }
+
+    private long limitFor(long size) {
+        return size < LARGE_BYTES ? memory.limit() : memory.limit() / 4 * 3;
     }
 
     String error() {
-        return "the Envoy resources of this agent's proxies exceed the limit of " + limit + " bytes; "
+        return "the Envoy resources of this agent's proxies exceed the limit of " + memory.describeLimit() + "; "
                 + HeapShare.REMEDY;
     }
 
     /** Runs a callback once, at the next {@link #released}. */
     synchronized void await(Runnable callback) {
         waiting.add(callback);
+        if (!retryScheduled && sharedLimitReached) {
+            retryScheduled = true;
+            CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS).execute(this::retry);
+        }
+    }
+
+    private void retry() {
+        synchronized (this) {
+            retryScheduled = false;
+            sharedLimitReached = false;
+        }
+        released();
     }
 
     void released() {

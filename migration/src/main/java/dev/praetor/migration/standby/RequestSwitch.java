@@ -1,5 +1,7 @@
 package dev.praetor.migration.standby;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -33,10 +35,9 @@ final class RequestSwitch {
     private final Timers timers;
     private final Executor executor;
     private final CallTimes times;
-    private final long maxBytes;
+    private final HeapPool memory;
     private final Set<Call<?>> calls = new LinkedHashSet<>();
     private volatile Route route = Route.INITIAL;
-    private long bytes;
     private int runningWrites;
 
     @FunctionalInterface
@@ -55,7 +56,7 @@ final class RequestSwitch {
         this.timers = timers;
         this.executor = executor;
         this.times = times;
-        this.maxBytes = maxBytes;
+        this.memory = HeapPool.of(HeapShare.RELAYED_CALLS, maxBytes);
     }
 
     Route route() {
@@ -66,14 +67,13 @@ final class RequestSwitch {
     <T> Reply<T> call(CallKind kind, long size, Attempt<T> attempt) {
         Call<T> call = new Call<>(kind, size, attempt);
         synchronized (this) {
-            if (bytes + size > maxBytes) {
+            if (!memory.tryReserve(size, size)) {
                 // Consul agents match the start of this message to decide to retry.
                 return Reply.failed(new RpcException(
                         ErrorCode.RATE_LIMITED,
                         "rate limit exceeded, try again later or against a different"
-                                + " server: relayed and held requests use the limit of " + maxBytes + " bytes"));
+                                + " server: relayed and held requests use the limit of " + memory.describeLimit()));
             }
-            bytes += size;
             calls.add(call);
         }
         start(call);
@@ -193,7 +193,7 @@ final class RequestSwitch {
     private boolean remove(Call<?> call) {
         call.cancelTimer();
         boolean removed = calls.remove(call);
-        bytes -= removed ? call.size : 0;
+        memory.release(removed ? call.size : 0);
         return removed;
     }
 

@@ -87,7 +87,8 @@ public final class Standby implements Relay {
                 settings.timings().rpcClient(),
                 settings.timings().rpcHold(),
                 settings.watches().queryTimes());
-        requests = new RequestSwitch(tools.clock(), tools.timers(), tools.blocking(), times, HeapShare.of(8));
+        requests = new RequestSwitch(
+                tools.clock(), tools.timers(), tools.blocking(), times, HeapShare.RELAYED_CALLS.bytes());
         leader = new ConsulLeader(servers, links.calls(), tools.clock());
         calls = new ConsulCalls(links.calls(), leader, times);
         consul = new ConsulServers(datacenter, pools.lan(), links);

@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
  */
 public final class DecodeBudget {
 
-    /** The limit for one request, in bytes: an eighth of the heap. */
-    public static final long REQUEST_LIMIT = Math.max(8L << 20, HeapShare.of(8));
+    /** The limit for one request, in bytes. */
+    public static final long REQUEST_LIMIT = HeapShare.DECODED_REQUEST.bytes();
 
     /** A list or map without its elements. */
     static final int CONTAINER = 192;

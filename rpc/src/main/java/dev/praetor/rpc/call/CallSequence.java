@@ -1,5 +1,6 @@
 package dev.praetor.rpc.call;
 
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.text.Excerpt;
@@ -43,7 +44,7 @@ final class CallSequence {
     private final CallSink sink;
     private final EventExecutor loop;
     private final RpcObserver observer;
-    private final MemoryBudget budget;
+    private final HeapPool budget;
     private final MessageReader reader;
     private @Nullable ByteBuf buffered;
     private @Nullable Reply<byte[]> executing;
@@ -97,8 +98,8 @@ final class CallSequence {
 
     private void buffer(ByteBuf bytes, int from, int to) {
         int size = to - from;
-        if (!budget.tryReserve(size)) {
-            abort("incomplete messages exceed their memory limit");
+        if (!budget.tryReserve(size, (long) bufferedBytes() + size)) {
+            abort(MessageReader.exhausted(budget));
             return;
         }
         ByteBuf waiting = buffered;

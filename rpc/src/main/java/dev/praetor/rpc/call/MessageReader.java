@@ -1,6 +1,7 @@
 package dev.praetor.rpc.call;
 
 import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.MemoryLimitException;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
@@ -16,7 +17,7 @@ public final class MessageReader {
     private static final int INITIAL_SIZE = 1024;
 
     private final int limit;
-    private final MemoryBudget budget;
+    private final HeapPool budget;
     private final ValueScanner scanner = new ValueScanner();
     private byte[] buffer = EMPTY;
     private int size;
@@ -31,7 +32,7 @@ public final class MessageReader {
      * @param limit the maximum message size in bytes
      * @param budget charged for buffered bytes
      */
-    public MessageReader(int limit, MemoryBudget budget) {
+    public MessageReader(int limit, HeapPool budget) {
         this.limit = limit;
         this.budget = budget;
     }
@@ -77,8 +78,8 @@ public final class MessageReader {
         if (size + more > buffer.length) {
             int grown = Math.max(Math.max(INITIAL_SIZE, size + more), (int) Math.min(limit, buffer.length * 2L));
             requireHeadroom(grown);
-            if (!budget.tryReserve(grown - buffer.length)) {
-                throw UndecodableException.overLimit("incomplete messages exceed their memory limit");
+            if (!budget.tryReserve(grown - buffer.length, grown)) {
+                throw UndecodableException.overLimit(exhausted(budget));
             }
             buffer = Arrays.copyOf(buffer, grown);
         }
@@ -104,6 +105,10 @@ public final class MessageReader {
         }
         headerSize = -1;
         complete = true;
+    }
+
+    static String exhausted(HeapPool budget) {
+        return "incomplete messages exceed their memory limit of " + budget.describeLimit();
     }
 
     private static void requireHeadroom(int bytes) throws UndecodableException {

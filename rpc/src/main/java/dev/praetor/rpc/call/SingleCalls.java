@@ -1,5 +1,6 @@
 package dev.praetor.rpc.call;
 
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RpcObserver;
@@ -28,7 +29,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
 
     private final Channel channel;
     private final CallSequence sequence;
-    private final MemoryBudget outgoing;
+    private final HeapPool outgoing;
     private final ByteQueue queue = new ByteQueue();
     private long reserved;
     private boolean reading;
@@ -72,7 +73,7 @@ public final class SingleCalls extends ChannelInboundHandlerAdapter implements C
     @Override
     public boolean write(byte[] head, byte[] body) {
         int size = head.length + body.length;
-        if (!outgoing.tryReserve(size)) {
+        if (!outgoing.tryReserve(size, reserved + size)) {
             return false;
         }
         reserved += size;

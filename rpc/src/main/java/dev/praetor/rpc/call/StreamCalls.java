@@ -1,5 +1,6 @@
 package dev.praetor.rpc.call;
 
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RpcObserver;
@@ -15,7 +16,7 @@ import io.netty.util.concurrent.EventExecutor;
 final class StreamCalls implements StreamHandler, CallSink {
 
     private final Stream stream;
-    private final MemoryBudget outgoing;
+    private final HeapPool outgoing;
     private final CallSequence sequence;
     private long reserved;
 
@@ -60,7 +61,7 @@ final class StreamCalls implements StreamHandler, CallSink {
     public boolean write(byte[] head, byte[] body) {
         int size = head.length + body.length;
         if (!stream.canWriteImmediately(size)) {
-            if (!outgoing.tryReserve(size)) {
+            if (!outgoing.tryReserve(size, reserved + size)) {
                 return false;
             }
             reserved += size;

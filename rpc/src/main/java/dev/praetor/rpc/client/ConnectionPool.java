@@ -1,5 +1,7 @@
 package dev.praetor.rpc.client;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.rpc.CallClient;
@@ -7,7 +9,6 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.rpc.call.MemoryBudget;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +36,7 @@ public final class ConnectionPool implements CallClient {
     public ConnectionPool(Dialer dialer, PoolSettings settings) {
         this.dialer = dialer;
         this.loops = dialer.loops();
-        MemoryBudget replies = new MemoryBudget(Runtime.getRuntime().maxMemory() / 2);
+        HeapPool replies = HeapPool.of(HeapShare.RPC_REPLIES);
         this.limits = new Limits(settings.idleStreams(), settings.idleTime(), MAX_REPLY_SIZE, replies);
     }
 

@@ -1,5 +1,7 @@
 package dev.praetor.rpc.client;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.rpc.CallFailedException;
@@ -7,7 +9,6 @@ import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.call.Headers;
-import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.rpc.call.MessageReader;
 import dev.praetor.rpc.call.UndecodableException;
 import io.netty.buffer.ByteBuf;
@@ -30,7 +31,7 @@ final class InsecureCall extends SimpleChannelInboundHandler<ByteBuf> implements
     private final byte[] body;
     private final Duration timeout;
     private final PendingReply<byte[]> reply = new PendingReply<>();
-    private final MessageReader reader = new MessageReader(MAX_RESPONSE_BYTES, MemoryBudget.ofProcess());
+    private final MessageReader reader = new MessageReader(MAX_RESPONSE_BYTES, HeapPool.of(HeapShare.RPC_REPLIES));
 
     private InsecureCall(String method, byte[] body, Duration timeout) {
         this.method = method;

@@ -1,6 +1,6 @@
 package dev.praetor.rpc.client;
 
-import dev.praetor.rpc.call.MemoryBudget;
+import dev.praetor.base.memory.HeapPool;
 import java.time.Duration;
 
 /**
@@ -9,4 +9,4 @@ import java.time.Duration;
  * @param maxReplyBytes the maximum size of a response in bytes, including its header
  * @param replies the budget for all partially received responses
  */
-record Limits(int idleStreams, Duration idleTime, int maxReplyBytes, MemoryBudget replies) {}
+record Limits(int idleStreams, Duration idleTime, int maxReplyBytes, HeapPool replies) {}

@@ -2,6 +2,8 @@ package dev.praetor.rpc.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.Seed;
@@ -32,7 +34,7 @@ class CallSequenceFuzzTest {
     private static final CallOrigin ORIGIN = new CallOrigin(new InetSocketAddress("127.0.0.1", 1), false);
 
     private final long seed = Seed.VALUE;
-    private final MemoryBudget incoming = new MemoryBudget(1 << 20);
+    private final HeapPool incoming = HeapPool.of(HeapShare.RPC_INPUT, 1 << 20);
     private int totalResponses;
 
     /** A fake stream that sends written data immediately or later. */
@@ -48,7 +50,7 @@ class CallSequenceFuzzTest {
 
         Simulation(long seed) {
             random = new Random(seed);
-            CallLimits limits = new CallLimits(5_000, incoming, new MemoryBudget(1 << 20));
+            CallLimits limits = new CallLimits(5_000, incoming, HeapPool.of(HeapShare.RPC_OUTPUT, 1 << 20));
             sequence = new CallSequence(this, ORIGIN, this, ImmediateEventExecutor.INSTANCE, RpcObserver.NONE, limits);
         }
 

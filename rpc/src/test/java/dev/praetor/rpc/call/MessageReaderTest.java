@@ -3,6 +3,8 @@ package dev.praetor.rpc.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.build.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class MessageReaderTest {
 
     private final long seed = Seed.VALUE;
-    private final MemoryBudget budget = new MemoryBudget(100_000);
+    private final HeapPool budget = HeapPool.of(HeapShare.RPC_INPUT, 100_000);
 
     @Test
     void reassemblesRandomlyFragmentedMessages() throws Exception {
@@ -72,13 +74,13 @@ class MessageReaderTest {
     }
 
     @Test
-    void enforcesSharedMemoryBudget() {
-        MemoryBudget small = new MemoryBudget(10);
+    void enforcesSharedHeapPool() {
+        HeapPool small = HeapPool.of(HeapShare.RPC_INPUT, 10);
         byte[] start = HexFormat.of().parseHex("80db10000000");
         MessageReader reader = new MessageReader(1 << 30, small);
 
         assertThatThrownBy(() -> reader.read(Unpooled.wrappedBuffer(start), 0, start.length))
-                .hasMessage("incomplete messages exceed their memory limit");
+                .hasMessage("incomplete messages exceed their memory limit of 10 bytes");
         assertThat(small.reserved()).isZero();
     }
 

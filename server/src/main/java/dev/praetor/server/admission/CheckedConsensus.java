@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 public final class CheckedConsensus extends ForwardingConsensus {
 
-    private static final long MAX_WAITING_BYTES = Math.min(HeapShare.of(16), 64L << 20);
+    private static final long MAX_WAITING_BYTES = HeapShare.WAITING_WRITES.bytes();
     private static final String OVERLOADED =
             "Raft is overloaded: the writes that wait for conflicting writes exceed the limit of " + MAX_WAITING_BYTES
                     + " bytes";

@@ -1,5 +1,7 @@
 package dev.praetor.server.auth;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CacheBudget {
 
-    private static final long MIN_LIMIT = 16L << 20;
-
-    private final long limit;
+    private final HeapPool memory;
     private final List<Map<?, ?>> caches = new ArrayList<>();
-    private long used;
 
     /** A cache that counts against the budget. Reads take no lock. */
     final class Cache<K, V> {
@@ -42,12 +41,11 @@ final class CacheBudget {
 
     /** @param limit in bytes. A single larger entry is still kept, until the next one is added. */
     CacheBudget(long limit) {
-        this.limit = limit;
+        this.memory = HeapPool.ofCache(HeapShare.AUTHORIZERS, limit, () -> reserve(0));
     }
 
-    /** A budget of an eighth of the heap. */
     static CacheBudget ofHeap() {
-        return new CacheBudget(Math.max(MIN_LIMIT, Runtime.getRuntime().maxMemory() / 8));
+        return new CacheBudget(HeapShare.AUTHORIZERS.bytes());
     }
 
     synchronized <K, V> Cache<K, V> newCache() {
@@ -56,11 +54,11 @@ final class CacheBudget {
         return cache;
     }
 
-    private void reserve(long bytes) {
-        if (used + bytes > limit) {
+    private synchronized void reserve(long bytes) {
+        if (memory.reserved() + bytes > memory.allowance()) {
             caches.forEach(Map::clear);
-            used = 0;
+            memory.set(0);
         }
-        used += bytes;
+        memory.add(bytes);
     }
 }

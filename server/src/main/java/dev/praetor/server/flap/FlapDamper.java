@@ -43,7 +43,7 @@ public final class FlapDamper extends ForwardingConsensus {
     private final Timers timers;
     private final Executor executor;
     private final CheckQueue queue;
-    private final FlapTable table = new FlapTable(HeapShare.of(64));
+    private final FlapTable table = new FlapTable(HeapShare.HELD_REPORTS.bytes());
     private final AtomicBoolean sweepScheduled = new AtomicBoolean();
 
     /** @param executor ends holds, and starts the writes that had to wait */

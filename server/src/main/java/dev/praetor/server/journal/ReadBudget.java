@@ -15,9 +15,8 @@ public final class ReadBudget {
     private final Budget budget;
     private long checked;
 
-    /** Creates a budget of a third of the heap. */
     public ReadBudget() {
-        this(HeapShare.of(3));
+        this(HeapShare.HISTORY_READ.bytes());
     }
 
     ReadBudget(long limit) {

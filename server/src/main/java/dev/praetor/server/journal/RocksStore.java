@@ -85,13 +85,12 @@ final class RocksStore implements SegmentStore {
     RocksStore(Path directory) {
         this.directory = directory;
         RocksDB.loadLibrary();
-        // Native memory scales with the heap, so that a small container has room for both.
-        blockCache = new LRUCache(Math.min(HeapShare.of(64), 8 * MEGABYTE));
+        blockCache = new LRUCache(HeapShare.JOURNAL_BLOCK_CACHE.bytes());
         filter = new BloomFilter();
         options = new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
-                .setWriteBufferSize(Math.clamp(HeapShare.of(64), 2 * MEGABYTE, 8 * MEGABYTE))
+                .setWriteBufferSize(HeapShare.JOURNAL_WRITE_BUFFER.bytes())
                 .setMaxWriteBufferNumber(3)
                 .setAllowConcurrentMemtableWrite(false)
                 // A small first level keeps its compactions from rewriting old segments.

@@ -1,11 +1,12 @@
 package dev.praetor.server.route;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.filter.FilterSize;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.rpc.call.MemoryBudget;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +20,10 @@ final class CallMemory {
     /** Requests with an estimate below this many bytes count only if they block. */
     private static final int SMALL = 16 * 1024;
 
-    private final long limit;
-    private final MemoryBudget budget;
+    private final HeapPool budget;
 
     CallMemory(long limit) {
-        this.limit = limit;
-        this.budget = new MemoryBudget(limit);
+        this.budget = HeapPool.of(HeapShare.RPC_CALLS, limit);
     }
 
     /**
@@ -39,10 +38,10 @@ final class CallMemory {
         if (bytes < SMALL && (options == null || options.minQueryIndex() == 0)) {
             return call.get();
         }
-        if (!budget.tryReserve(bytes)) {
+        if (!(bytes < SMALL ? budget.tryReserve(bytes, bytes) : budget.tryReserve(bytes))) {
             // Consul agents match the start of this message to decide to retry.
             throw MemoryLimitException.exhausted("rate limit exceeded, try again later or against a different server: "
-                    + "requests in progress use the limit of " + limit + " bytes, a quarter of the server's heap");
+                    + "requests in progress use the limit of " + budget.describeLimit());
         }
         AtomicLong held = new AtomicLong(bytes);
         Runnable release = () -> budget.release(held.getAndSet(0));

@@ -26,7 +26,7 @@ public final class RpcCalls implements CallHandler {
     private final Services services;
     private final Router router;
     private final WriteOrigins origins;
-    private final CallMemory memory = new CallMemory(HeapShare.of(4));
+    private final CallMemory memory = new CallMemory(HeapShare.RPC_CALLS.bytes());
 
     public RpcCalls(Services services, Router router, WriteOrigins origins) {
         this.services = services;

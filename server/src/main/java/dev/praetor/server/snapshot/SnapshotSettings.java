@@ -1,5 +1,6 @@
 package dev.praetor.server.snapshot;
 
+import dev.praetor.base.memory.HeapShare;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ public record SnapshotSettings(
     public static SnapshotSettings of(@Nullable Path dataDirectory) {
         return new SnapshotSettings(
                 dataDirectory == null ? null : dataDirectory.resolve("restore"),
-                Runtime.getRuntime().maxMemory(),
+                HeapShare.heap(),
                 MIN_FREE_BYTES,
                 MAX_CONCURRENT_SAVES);
     }

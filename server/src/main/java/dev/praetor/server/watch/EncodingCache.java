@@ -1,5 +1,7 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,23 +12,22 @@ import java.util.List;
  */
 final class EncodingCache {
 
-    private final long capacity;
+    private final HeapPool memory;
     private final ArrayDeque<SharedEncodings.Encoded> queue = new ArrayDeque<>();
-    private long bytes;
     private int outdatedCount;
 
     EncodingCache(long capacity) {
-        this.capacity = capacity;
+        this.memory = HeapPool.ofCache(HeapShare.ENCODED_RESULTS, capacity, this::trim);
     }
 
-    synchronized long bytes() {
-        return bytes;
+    long bytes() {
+        return memory.reserved();
     }
 
     synchronized void add(SharedEncodings.Encoded encoding) {
         encoding.queued = true;
         queue.add(encoding);
-        bytes += encoding.bytes.length;
+        memory.add(encoding.bytes.length);
     }
 
     /**
@@ -38,7 +39,7 @@ final class EncodingCache {
             return;
         }
         encoding.queued = false;
-        bytes -= encoding.bytes.length;
+        memory.release(encoding.bytes.length);
         outdatedCount++;
         if (outdatedCount > queue.size() / 2) {
             queue.removeIf(each -> !each.queued);
@@ -50,7 +51,7 @@ final class EncodingCache {
     void trim() {
         List<SharedEncodings.Encoded> evicted = new ArrayList<>(0);
         synchronized (this) {
-            while (bytes > capacity) {
+            while (memory.reserved() > memory.allowance()) {
                 SharedEncodings.Encoded oldest = queue.poll();
                 if (oldest == null) {
                     break;
@@ -62,7 +63,7 @@ final class EncodingCache {
                     queue.add(oldest);
                 } else {
                     oldest.queued = false;
-                    bytes -= oldest.bytes.length;
+                    memory.release(oldest.bytes.length);
                     evicted.add(oldest);
                 }
             }

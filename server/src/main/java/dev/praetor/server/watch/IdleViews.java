@@ -1,9 +1,11 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded cache of views that have no waiters but are kept for non-blocking reads. Eviction is second-chance FIFO.
@@ -16,10 +18,10 @@ final class IdleViews {
     private static final int MAX_QUERY_LENGTH = 4096;
 
     /** Each view holds a result and an authorizer, which differs for each version of a policy. */
-    private static final long MAX_BYTES = HeapShare.of(8);
+    private final HeapPool memory =
+            HeapPool.ofCache(HeapShare.IDLE_VIEWS, HeapShare.IDLE_VIEWS.bytes(), () -> trim(null));
 
     private final int capacity;
-    private long bytes;
     private final ArrayDeque<View<?, ?>> queue = new ArrayDeque<>();
 
     IdleViews(int capacity) {
@@ -40,7 +42,6 @@ final class IdleViews {
             return;
         }
         long size = view.retainedBytes();
-        List<View<?, ?>> evicted = new ArrayList<>(0);
         synchronized (this) {
             if (view.cached) {
                 return;
@@ -48,15 +49,23 @@ final class IdleViews {
             view.cached = true;
             queue.add(view);
             view.cachedBytes = size;
-            bytes += size;
-            while (queue.size() > capacity || bytes > MAX_BYTES) {
+            memory.add(size);
+        }
+        trim(view);
+    }
+
+    /** Evicts views until the rest fit. The view that was just added gets no second chance. */
+    private void trim(@Nullable View<?, ?> added) {
+        List<View<?, ?>> evicted = new ArrayList<>(0);
+        synchronized (this) {
+            while (queue.size() > capacity || memory.reserved() > memory.allowance()) {
                 View<?, ?> oldest = queue.remove();
-                if (oldest.read && oldest != view) {
+                if (oldest.read && oldest != added) {
                     oldest.read = false;
                     queue.add(oldest);
                 } else {
                     oldest.cached = false;
-                    bytes -= oldest.cachedBytes;
+                    memory.release(oldest.cachedBytes);
                     evicted.add(oldest);
                 }
             }
@@ -74,7 +83,7 @@ final class IdleViews {
                     return false;
                 }
                 view.cached = false;
-                bytes -= view.cachedBytes;
+                memory.release(view.cachedBytes);
                 evicted.add(view);
                 return true;
             });

@@ -16,5 +16,5 @@ import java.time.Duration;
 public record WatchSettings(QueryTimes queryTimes, long encodedBytes, int idleViews, Duration idleSweep) {
 
     public static final WatchSettings DEFAULT =
-            new WatchSettings(QueryTimes.DEFAULT, Math.min(64L << 20, HeapShare.of(8)), 1024, Duration.ofSeconds(30));
+            new WatchSettings(QueryTimes.DEFAULT, HeapShare.ENCODED_RESULTS.bytes(), 1024, Duration.ofSeconds(30));
 }

@@ -25,7 +25,8 @@ class CallMemoryTest {
 
     @Test
     void rejectsBlockingQueriesOverTheLimitButServesSmallRequests() {
-        for (int query = 0; query < 50; query++) {
+        // The last one overdraws the pool.
+        for (int query = 0; query < 51; query++) {
             park(2_000, new PendingReply<>());
         }
         assertThatThrownBy(() -> park(2_000, new PendingReply<>()))
@@ -49,6 +50,6 @@ class CallMemoryTest {
         });
 
         park(100_000, new PendingReply<>());
-        assertThatThrownBy(() -> park(1, new PendingReply<>())).isInstanceOf(MemoryLimitException.class);
+        assertThatThrownBy(() -> park(4_000, new PendingReply<>())).isInstanceOf(MemoryLimitException.class);
     }
 }

@@ -101,7 +101,10 @@ public final class GatewayLinks {
 
     /** Wildcards multiply gateways and listeners by services. */
     private static Budget readBudget() {
-        return Budget.of(HeapShare.of(8), "the list of gateway services", "use fewer wildcards; " + HeapShare.REMEDY);
+        return Budget.of(
+                HeapShare.GATEWAY_LINKS.bytes(),
+                "the list of gateway services",
+                "use fewer wildcards; " + HeapShare.REMEDY);
     }
 
     /** Returns the links that an entry defines, sorted by service and port. Empty for entries of other kinds. */

@@ -1,7 +1,8 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
-import dev.praetor.rpc.call.MemoryBudget;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -10,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the memory of all requests being received or served to a quarter of the heap. Thread-safe.
+ * Limits the memory of all requests being received or served. Thread-safe.
  */
 final class BodyMemory {
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
@@ -20,17 +21,15 @@ final class BodyMemory {
 
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final long limit;
-    private final MemoryBudget budget;
+    private final HeapPool budget;
     private final AtomicLong loggedAt = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
     BodyMemory(long limit) {
-        this.limit = limit;
-        this.budget = new MemoryBudget(limit);
+        this.budget = HeapPool.of(HeapShare.HTTP_REQUESTS, limit);
     }
 
     static BodyMemory ofProcess() {
-        return new BodyMemory(Runtime.getRuntime().maxMemory() / 4);
+        return new BodyMemory(HeapShare.HTTP_REQUESTS.bytes());
     }
 
     /** One connection's share of the budget. Confined to its event loop. */
@@ -113,15 +112,15 @@ final class BodyMemory {
         if (now - before >= LOG_INTERVAL_NANOS && loggedAt.compareAndSet(before, now)) {
             LOG.atWarn()
                     .addKeyValue("from", client)
-                    .addKeyValue("limit", limit)
-                    .log("Request rejected: incomplete requests use a quarter of the heap"
+                    .addKeyValue("limit", budget.describeLimit())
+                    .log("Request rejected: requests in progress use too much memory"
                             + " (raise it with PRAETOR_JAVA_OPTIONS=-Xmx…)");
         }
     }
 
     /** Returns the error message for a rejected client. */
     String rejection() {
-        return "Too many large requests at once: requests in progress use " + limit
-                + " bytes, a quarter of the agent's heap. Try again later.";
+        return "Too many large requests at once: requests in progress use " + budget.describeLimit()
+                + ". Try again later; " + HeapShare.REMEDY;
     }
 }

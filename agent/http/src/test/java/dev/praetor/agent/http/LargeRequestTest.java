@@ -2,6 +2,7 @@ package dev.praetor.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.memory.HeapShare;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -18,8 +19,8 @@ final class LargeRequestTest {
     /** Copying the earlier data for each chunk would move about two terabytes. */
     @Test
     void bodyLimitShrinksOnlyWithASmallHeap() {
-        assertThat(HttpServerContext.maxBody(30 << 20)).isEqualTo(3 << 20);
-        assertThat(HttpServerContext.maxBody(96 << 20)).isEqualTo(8 << 20);
+        assertThat(HeapShare.HTTP_BODY.bytesOf(30 << 20)).isEqualTo(3 << 20);
+        assertThat(HeapShare.HTTP_BODY.bytesOf(96 << 20)).isEqualTo(8 << 20);
     }
 
     @Test

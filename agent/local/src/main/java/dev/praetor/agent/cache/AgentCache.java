@@ -43,8 +43,7 @@ public final class AgentCache implements AutoCloseable {
      */
     public record Limits(int entries, long bytes, Supplier<RateLimit> fetches) {
 
-        /** An eighth of the heap. */
-        public static final Limits DEFAULT = new Limits(DEFAULT_ENTRIES, HeapShare.of(8));
+        public static final Limits DEFAULT = new Limits(DEFAULT_ENTRIES, HeapShare.AGENT_CACHE.bytes());
 
         public Limits(int entries, long bytes) {
             this(entries, bytes, () -> RateLimit.UNLIMITED);
@@ -166,7 +165,7 @@ public final class AgentCache implements AutoCloseable {
         this.clock = clock;
         this.timers = timers;
         this.random = random;
-        this.entries = new BoundedCache<>(limits.entries(), limits.bytes());
+        this.entries = new BoundedCache<>(limits.entries(), HeapShare.AGENT_CACHE, limits.bytes(), this::trim);
         this.maximumBytes = limits.bytes();
         this.fetchLimit = limits.fetches();
         this.observer = observer;
@@ -237,19 +236,29 @@ public final class AgentCache implements AutoCloseable {
 
     /** Adds or resizes a slot, evicting idle entries to make room. Returns whether it fits. */
     private boolean store(Slot<?> slot, long size, List<Entry<?>> evicted) {
-        boolean fits = entries.makeRoom(slot.key, size, oldest -> {
-            boolean idle = oldest.entry.isIdle();
-            if (idle) {
-                oldest.present = false;
-                evicted.add(oldest.entry);
-            }
-            return idle;
-        });
+        boolean fits = entries.makeRoom(slot.key, size, oldest -> evictIfIdle(oldest, evicted));
         if (fits) {
             entries.put(slot.key, slot, size);
             slot.present = true;
         }
         return fits;
+    }
+
+    private boolean evictIfIdle(Slot<?> slot, List<Entry<?>> evicted) {
+        boolean idle = slot.entry.isIdle();
+        if (idle) {
+            slot.present = false;
+            evicted.add(slot.entry);
+        }
+        return idle;
+    }
+
+    private void trim() {
+        List<Entry<?>> evicted = new ArrayList<>();
+        synchronized (this) {
+            entries.trim(oldest -> evictIfIdle(oldest, evicted));
+        }
+        evicted.forEach(Entry::evict);
     }
 
     private void sweep() {

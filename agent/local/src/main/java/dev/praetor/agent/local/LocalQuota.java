@@ -12,7 +12,7 @@ import java.util.List;
  */
 record LocalQuota(long limit) {
 
-    static final LocalQuota PROCESS = new LocalQuota(HeapShare.of(8));
+    static final LocalQuota PROCESS = new LocalQuota(HeapShare.LOCAL_STATE.bytes());
 
     /** Throws {@link DefinitionRejectedException} if the registrations would grow the state beyond the limit. */
     void requireRoom(LocalSnapshot state, List<Registration> registrations) {

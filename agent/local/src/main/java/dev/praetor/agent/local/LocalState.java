@@ -1,5 +1,7 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.task.Tasks;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,6 +29,7 @@ public final class LocalState {
 
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final Requesters requesters = new Requesters();
+    private final HeapPool memory = HeapPool.of(HeapShare.LOCAL_STATE);
     private volatile LocalSnapshot snapshot = LocalSnapshot.EMPTY;
 
     public LocalSnapshot snapshot() {
@@ -54,6 +57,7 @@ public final class LocalState {
             applied = next.change();
             requesters.changed(applied);
             snapshot = next.published();
+            memory.set(snapshot.heapBytes());
         }
         listeners.forEach(listener -> Tasks.run("local_state_listener", () -> listener.changed(applied)));
         return true;

@@ -1,6 +1,7 @@
 package dev.praetor.agent.start;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.praetor.base.memory.HeapShare;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -65,7 +66,7 @@ public final class HeapGuard implements AutoCloseable {
     }
 
     private static void evaluate(HeapWatch watch, Runnable halt) {
-        long limit = Runtime.getRuntime().maxMemory();
+        long limit = HeapShare.heap();
         // The memory and GC beans cost several megabytes, so load them only when the heap is filling up.
         boolean belowHalf = used() < limit / 2;
         long liveBytes = belowHalf ? 0 : liveBytes();

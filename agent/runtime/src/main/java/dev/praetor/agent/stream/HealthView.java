@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -15,7 +16,6 @@ import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.rpc.call.MemoryBudget;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -73,7 +73,7 @@ final class HealthView {
     private long snapshotAt;
 
     /** The dependencies shared by all views of an agent. */
-    record Context(ServerStreams streams, MemoryBudget memory, Timers timers, RandomGenerator random) {}
+    record Context(ServerStreams streams, HeapPool memory, Timers timers, RandomGenerator random) {}
 
     /**
      * Creates a view that has no stream yet.

@@ -1,12 +1,12 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.server.endpoint.health.HealthServiceNodes;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import java.time.Duration;
@@ -28,12 +28,12 @@ final class KnownInstances {
 
     private final @Unsigned long index;
     private final InstanceSet instances;
-    private final MemoryBudget memory;
+    private final HeapPool memory;
     private final Map<Matching, RpcResponse<IndexedCheckServiceNodes>> responses = new ConcurrentHashMap<>();
     private long charged;
     private boolean released;
 
-    KnownInstances(@Unsigned long index, InstanceSet instances, MemoryBudget memory) {
+    KnownInstances(@Unsigned long index, InstanceSet instances, HeapPool memory) {
         this.index = index;
         this.instances = instances;
         this.memory = memory;

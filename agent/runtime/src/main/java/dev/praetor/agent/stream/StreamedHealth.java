@@ -1,5 +1,7 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
@@ -21,7 +23,6 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.settings.QueryTimes;
-import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import dev.praetor.server.route.ServerClient;
@@ -62,7 +63,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
 
     private final Router delegate;
     private final ServerStreams streams;
-    private final MemoryBudget memory;
+    private final HeapPool memory;
     private final HealthView.Context context;
     private final String datacenter;
     private final QueryTimes times;
@@ -128,7 +129,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 times,
                 timers,
                 random,
-                new MemoryBudget(Runtime.getRuntime().maxMemory() / 8));
+                HeapPool.of(HeapShare.FOLLOWED_SERVICES));
     }
 
     /** @param memory bounds all views together; services that do not fit are read with ordinary queries */
@@ -139,7 +140,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
             QueryTimes times,
             Timers timers,
             RandomGenerator random,
-            MemoryBudget memory) {
+            HeapPool memory) {
         this.delegate = delegate;
         this.streams = streams;
         this.memory = memory;

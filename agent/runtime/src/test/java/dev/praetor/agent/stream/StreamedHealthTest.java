@@ -3,6 +3,8 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
@@ -32,7 +34,6 @@ import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.RpcObserver;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
-import dev.praetor.rpc.call.MemoryBudget;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
@@ -64,7 +65,7 @@ final class StreamedHealthTest {
 
     private final Loops loops = Loops.create(1);
     private final ManualTimers timers = new ManualTimers(new ManualClock());
-    private final MemoryBudget memory = new MemoryBudget(100_000);
+    private final HeapPool memory = HeapPool.of(HeapShare.FOLLOWED_SERVICES, 100_000);
     private final Queue<Responder> subscriptions = new ConcurrentLinkedQueue<>();
     private final Queue<Query> queries = new ConcurrentLinkedQueue<>();
     private volatile boolean reachable = true;

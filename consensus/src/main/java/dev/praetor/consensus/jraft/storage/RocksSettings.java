@@ -26,14 +26,13 @@ final class RocksSettings implements AutoCloseable {
 
     RocksSettings() {
         RocksDB.loadLibrary();
-        // Native memory scales with the heap, so that a small container has room for both.
-        blockCache = new LRUCache(Math.min(HeapShare.of(64), 4 * MEGABYTE));
+        blockCache = new LRUCache(HeapShare.RAFT_BLOCK_CACHE.bytes());
         options = new Options()
                 .setCreateIfMissing(true)
                 // A truncated final record was never acknowledged. Any other corruption prevents startup.
                 .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
                 .setParanoidChecks(true)
-                .setWriteBufferSize(Math.clamp(HeapShare.of(32), 2 * MEGABYTE, 16 * MEGABYTE))
+                .setWriteBufferSize(HeapShare.RAFT_WRITE_BUFFER.bytes())
                 .setMaxWriteBufferNumber(3)
                 .setMaxTotalWalSize(64 * MEGABYTE)
                 .setMaxOpenFiles(64)

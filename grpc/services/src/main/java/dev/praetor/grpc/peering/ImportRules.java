@@ -50,7 +50,7 @@ final class ImportRules {
     static final int MAX_NAME_LENGTH = 1024;
 
     private static final int MAX_INSTANCE_BYTES = 128 * 1024;
-    private static final long MAX_SERVICE_BYTES = Math.min(48 << 20, HeapShare.of(4));
+    private static final long MAX_SERVICE_BYTES = HeapShare.IMPORTED_SERVICE.bytes();
     private static final int MAX_CHECKS = 16;
     private static final int MAX_ROOTS = 256;
     private static final int MAX_SETTINGS_BYTES = 256 * 1024;

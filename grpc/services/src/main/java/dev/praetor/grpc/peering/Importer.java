@@ -1,6 +1,7 @@
 package dev.praetor.grpc.peering;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.model.peering.ImportedChanges;
 import dev.praetor.model.peering.ImportedService;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class Importer {
 
     /** The estimated heap that the services of one peer may take. */
-    static final long MAX_PEER_BYTES = Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 4);
+    static final long MAX_PEER_BYTES = HeapShare.IMPORTED_PEER.bytes();
 
     private final Peering peering;
     private final Map<String, Long> sizes = new HashMap<>();

@@ -1,5 +1,7 @@
 package dev.praetor.grpc.peering;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.time.Clock;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
@@ -14,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Inbox implements ResponseListener {
 
-    static final long MAX_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
-
     /** Until its session starts, a stream is not authenticated, and has only subscriptions and heartbeats to send. */
     static final long MAX_BYTES_BEFORE_SESSION = 64 * 1024;
 
@@ -24,7 +24,10 @@ final class Inbox implements ResponseListener {
     private final Clock clock;
     private final Queue<byte[]> messages = new ArrayDeque<>();
     private long bytes;
-    private long limit = MAX_BYTES_BEFORE_SESSION;
+
+    /** Counts the messages once the session has started. */
+    private @Nullable HeapPool memory;
+
     private long lastArrival;
     private @Nullable Status end;
     private Runnable listener = () -> {};
@@ -41,7 +44,10 @@ final class Inbox implements ResponseListener {
      */
     synchronized void onNews(Runnable news) {
         listener = news;
-        limit = MAX_BYTES;
+        if (memory == null) {
+            memory = HeapPool.of(HeapShare.PEER_MESSAGES);
+            memory.add(bytes);
+        }
         notified = false;
         signal();
     }
@@ -52,12 +58,13 @@ final class Inbox implements ResponseListener {
             return;
         }
         lastArrival = clock.nanoTime();
-        if (bytes + message.length > limit) {
-            end = new Status(
-                    Code.RESOURCE_EXHAUSTED, "the peer's unprocessed messages exceed the limit of " + limit + " bytes");
+        long size = (long) message.length + MESSAGE_OVERHEAD;
+        if (memory == null ? bytes + message.length > MAX_BYTES_BEFORE_SESSION : !memory.tryReserve(size, size)) {
+            String limit = memory == null ? MAX_BYTES_BEFORE_SESSION + " bytes" : memory.describeLimit();
+            end = new Status(Code.RESOURCE_EXHAUSTED, "the peer's unprocessed messages exceed the limit of " + limit);
         } else {
             messages.add(message);
-            bytes += message.length + MESSAGE_OVERHEAD;
+            bytes += size;
         }
         signal();
     }
@@ -82,9 +89,22 @@ final class Inbox implements ResponseListener {
         if (message == null) {
             notified = false;
         } else {
-            bytes -= message.length + MESSAGE_OVERHEAD;
+            release((long) message.length + MESSAGE_OVERHEAD);
         }
         return message;
+    }
+
+    /** Drops the messages of a closed session. */
+    synchronized void clear() {
+        messages.clear();
+        release(bytes);
+    }
+
+    private void release(long size) {
+        bytes -= size;
+        if (memory != null) {
+            memory.release(size);
+        }
     }
 
     /** Returns why the stream ended, or null while it is open or has messages left. */

@@ -345,6 +345,7 @@ final class PeerSession {
         }
         closed = true;
         inbox.ended(status);
+        inbox.clear();
         link.close(status);
         String error = terminating
                 ? ""

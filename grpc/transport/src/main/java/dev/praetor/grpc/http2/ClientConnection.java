@@ -1,5 +1,6 @@
 package dev.praetor.grpc.http2;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
@@ -29,7 +30,7 @@ public final class ClientConnection {
 
     /** The maximum bytes buffered for incomplete messages, across all calls. */
     private static final long MAX_BUFFERED_BYTES =
-            Math.max(2L * MAX_MESSAGE_BYTES, Runtime.getRuntime().maxMemory() / 16);
+            Math.max(2L * MAX_MESSAGE_BYTES, HeapShare.GRPC_CLIENT_BUFFERS.bytes());
 
     private static final AsciiString POST = AsciiString.cached("POST");
     private static final AsciiString HTTP = AsciiString.cached("http");

@@ -1,5 +1,6 @@
 package dev.praetor.grpc.http2;
 
+import dev.praetor.base.memory.HeapShare;
 import java.time.Duration;
 
 /**
@@ -28,7 +29,7 @@ public record GrpcLimits(
             Duration.ofSeconds(60),
             Duration.ofSeconds(10),
             0,
-            Runtime.getRuntime().maxMemory() / 4);
+            HeapShare.GRPC_SERVER_PORT.bytes());
 
     /** Returns a copy with different timeouts for established connections. */
     public GrpcLimits withTimeouts(Duration newStallTimeout, Duration newPingAfter, Duration newPingTimeout) {

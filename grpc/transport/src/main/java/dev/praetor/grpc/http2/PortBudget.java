@@ -1,6 +1,8 @@
 package dev.praetor.grpc.http2;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import java.net.InetAddress;
@@ -27,10 +29,9 @@ final class PortBudget {
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
     private final int connectionsPerClient;
-    private final long limit;
+    private final HeapPool memory;
     private final Map<String, Client> clients = new HashMap<>();
     private final IdentityHashMap<byte[], Integer> responses = new IdentityHashMap<>();
-    private long used;
     private long nextLogNanos = System.nanoTime();
 
     /** The usage of one client address. */
@@ -42,7 +43,7 @@ final class PortBudget {
 
     PortBudget(GrpcLimits limits) {
         this.connectionsPerClient = limits.connectionsPerClient();
-        this.limit = limits.memory();
+        this.memory = HeapPool.of(HeapShare.GRPC_SERVER_PORT, limits.memory());
     }
 
     /** Returns the key under which a connection is counted. All Unix socket clients share one key. */
@@ -99,28 +100,30 @@ final class PortBudget {
     }
 
     /** Returns the bytes that all connections hold. */
-    synchronized long used() {
-        return used;
+    long used() {
+        return memory.reserved();
     }
 
     private @Nullable Status charge(String address, long clientBytes, long totalBytes, boolean request) {
-        long allowed = request ? limit / 4 * 3 : limit;
+        long allowed = request ? memory.limit() / 4 * 3 : memory.limit();
         Client known = clients.get(address);
         if ((known == null ? 0 : known.used) + clientBytes > allowed / 2) {
-            return memoryExceeded("calls from " + address, allowed / 2);
+            return memoryExceeded("calls from " + address, allowed / 2 + " bytes");
         }
-        if (totalBytes > 0 && used + totalBytes > allowed) {
-            return memoryExceeded("all calls", allowed);
+        if (totalBytes > 0 && used() + totalBytes > allowed) {
+            return memoryExceeded("all calls", allowed + " bytes");
+        }
+        if (!memory.tryReserve(totalBytes, totalBytes)) {
+            return memoryExceeded("all calls", memory.describeLimit());
         }
         client(address).used += clientBytes;
-        used += totalBytes;
         return null;
     }
 
     private void refund(String address, long clientBytes, long totalBytes) {
         Client client = client(address);
         client.used -= clientBytes;
-        used -= totalBytes;
+        memory.release(totalBytes);
         if (client.connections == 0 && client.used == 0) {
             clients.remove(address);
         }
@@ -130,9 +133,9 @@ final class PortBudget {
         return clients.computeIfAbsent(address, _ -> new Client());
     }
 
-    private Status memoryExceeded(String calls, long bytes) {
-        return reject("gRPC memory limit exceeded: " + calls + " may hold " + bytes
-                + " bytes; try again later or give the agent a larger heap");
+    private Status memoryExceeded(String calls, String limit) {
+        return reject("gRPC memory limit exceeded: " + calls + " may hold " + limit
+                + "; try again later or give the agent a larger heap");
     }
 
     private Status reject(String reason) {

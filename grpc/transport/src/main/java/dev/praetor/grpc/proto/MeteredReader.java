@@ -9,7 +9,7 @@ import dev.praetor.model.wire.DecodeBudget;
 public final class MeteredReader {
 
     /** The memory for one decoded message, in bytes. Two bytes of input can stand for a large record. */
-    private static final long MAX_MEMORY = Math.max(16L << 20, HeapShare.of(4));
+    private static final long MAX_MEMORY = HeapShare.DECODED_GRPC_MESSAGE.bytes();
 
     private MeteredReader() {}
 

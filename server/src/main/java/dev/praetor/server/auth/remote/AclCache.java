@@ -27,14 +27,17 @@ final class AclCache<T> {
      */
     record Entry<T>(@Nullable T value, long receivedNanos) {}
 
-    /** A cache that uses at most a sixteenth of the heap. */
     AclCache(ToLongFunction<T> sizeOf) {
-        this(sizeOf, HeapShare.of(16));
+        this(sizeOf, HeapShare.REMOTE_ACLS.bytes());
     }
 
     AclCache(ToLongFunction<T> sizeOf, long maxBytes) {
         this.sizeOf = sizeOf;
-        this.entries = new BoundedCache<>(MAX_ENTRIES, maxBytes);
+        this.entries = new BoundedCache<>(MAX_ENTRIES, HeapShare.REMOTE_ACLS, maxBytes, this::trim);
+    }
+
+    private void trim() {
+        entries.trim(_ -> true);
     }
 
     @Nullable

@@ -34,7 +34,7 @@ final class DerivedWork {
                             state,
                             gateway,
                             Budget.of(
-                                    HeapShare.of(8),
+                                    HeapShare.GATEWAY_LINKS.bytes(),
                                     "adding the services' virtual IPs to each gateway instance",
                                     "link fewer services; " + HeapShare.REMEDY));
                 default -> BoundGateways.requireBounded(entry, state);

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.txn;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.AllowedNames;
 import dev.praetor.model.acl.rule.Resource;
@@ -22,8 +23,7 @@ final class TransactionResults {
     private static final long MEBIBYTE = 1 << 20;
 
     /** The most JSON that a response may take. Encoding needs about three times as much heap. */
-    private static final long MAX_BYTES =
-            Math.clamp(Runtime.getRuntime().maxMemory() / 8 / MEBIBYTE, 16, 128) * MEBIBYTE;
+    private static final long MAX_BYTES = HeapShare.TRANSACTION_RESULTS.bytes() / MEBIBYTE * MEBIBYTE;
 
     /** The JSON of a KV result without its key, value and session. */
     private static final long ENTRY_BYTES = 120;

@@ -53,7 +53,7 @@ class DerivedWorkTest {
     @Test
     void limitsLinkedServicesTimesGatewayInstances() {
         List<Object> services = list(20_000, n -> Map.of("Name", "s" + n));
-        for (long n = 0; n <= HeapShare.of(8) / (192L * services.size()); n++) {
+        for (long n = 0; n <= HeapShare.GATEWAY_LINKS.bytes() / (192L * services.size()); n++) {
             server.call(
                     CatalogMethods.REGISTER,
                     new RegisterRequestBuilder()
