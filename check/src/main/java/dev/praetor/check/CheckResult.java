@@ -1,11 +1,24 @@
 package dev.praetor.check;
 
-/** The result of one check run. */
-public record CheckResult(String status, String output) {
+/**
+ * The result of one check run.
+ *
+ * @param inconclusive whether the run failed because of the server that ran it, and so says nothing about the target
+ */
+public record CheckResult(String status, String output, boolean inconclusive) {
 
     public static final String PASSING = "passing";
     public static final String WARNING = "warning";
     public static final String CRITICAL = "critical";
+
+    public CheckResult(String status, String output) {
+        this(status, output, false);
+    }
+
+    /** Returns a critical result for a probe that the server could not or would not send. */
+    public static CheckResult notSent(String output) {
+        return new CheckResult(CRITICAL, output, true);
+    }
 
     public static CheckResult passing(String output) {
         return new CheckResult(PASSING, output);

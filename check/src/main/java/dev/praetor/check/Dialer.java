@@ -6,6 +6,7 @@ import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.socket.Lookup;
+import dev.praetor.base.tls.CertificateRejectedException;
 import dev.praetor.base.tls.ServerName;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,20 +22,38 @@ import javax.net.ssl.SSLSocket;
  *
  * @param tls called for each TLS connection
  * @param proxies selects the HTTP requests that use a proxy
+ * @param onUntrusted runs when a handshake fails because no trusted CA signed the target's certificate
  */
-public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilter filter) {
+public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilter filter, Runnable onUntrusted) {
 
     /** Connects to any address, without a proxy or a client certificate. */
     public static final Dialer PLAIN = restrictedTo(AddressFilter.ALLOW_ALL);
 
     /** Creates a dialer that connects to any address. */
     public Dialer(Supplier<CheckTls> tls, ProxySettings proxies) {
-        this(tls, proxies, AddressFilter.ALLOW_ALL);
+        this(tls, proxies, AddressFilter.ALLOW_ALL, () -> {});
     }
 
     /** Returns a dialer that connects only to allowed addresses, without a proxy or a client certificate. */
     public static Dialer restrictedTo(AddressFilter filter) {
-        return new Dialer(() -> CheckTls.PLAIN, ProxySettings.NONE, filter);
+        return restrictedTo(filter, () -> {});
+    }
+
+    /**
+     * Like {@link #restrictedTo(AddressFilter)}.
+     *
+     * @param onRefusal runs when this side refuses a connection, because of the filter or an untrusted CA
+     */
+    public static Dialer restrictedTo(AddressFilter filter, Runnable onRefusal) {
+        AddressFilter observed = addresses -> {
+            try {
+                return filter.allowed(addresses);
+            } catch (IOException refusal) {
+                onRefusal.run();
+                throw refusal;
+            }
+        };
+        return new Dialer(() -> CheckTls.PLAIN, ProxySettings.NONE, observed, onRefusal);
     }
 
     /** Returns the target's allowed addresses; at least one. */
@@ -76,6 +95,9 @@ public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilte
         } catch (IOException cause) {
             if (deadline.isExpired()) {
                 throw new IOException("i/o timeout", cause);
+            }
+            if (CertificateRejectedException.isUntrusted(cause)) {
+                onUntrusted.run();
             }
             throw cause;
         }

@@ -5,7 +5,6 @@ import dev.praetor.base.http.Url;
 import dev.praetor.base.http.WebRequest;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.socket.Deadline;
-import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.base.time.Timers;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,15 +19,17 @@ public final class HttpCaller {
 
     private final Timers timers;
     private final Dialer dialer;
+    private final UrlDisplay display;
 
     /** Creates a client that presents no client certificate. */
     public HttpCaller(Timers timers, ProxySettings proxies) {
-        this(timers, new Dialer(() -> CheckTls.PLAIN, proxies));
+        this(timers, new Dialer(() -> CheckTls.PLAIN, proxies), UrlDisplay.REDACTED);
     }
 
-    HttpCaller(Timers timers, Dialer dialer) {
+    HttpCaller(Timers timers, Dialer dialer, UrlDisplay display) {
         this.timers = timers;
         this.dialer = dialer;
+        this.display = display;
     }
 
     /**
@@ -101,20 +102,24 @@ public final class HttpCaller {
                     return new Result.Responded(
                             response.code(), response.status(), response.body(), response.output(), response.prefix());
                 }
-                displayUrl = location;
+                // As in Go, errors quote the header. It may be relative, and then has no origin.
+                displayUrl = display == UrlDisplay.REDACTED ? location : displayUrl;
                 request = CheckHttpRequest.redirected(request, call.headers(), response.code(), location);
+                displayUrl = display == UrlDisplay.REDACTED
+                        ? location
+                        : request.url().origin();
                 method = request.method();
             }
             return failed(method, displayUrl, "stopped after " + WebRequest.MAX_REDIRECTS + " redirects");
         } catch (IOException cause) {
             String reason = deadline.isExpired()
                     ? "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
-                    : Connector.describe(cause);
+                    : display.reason(cause, displayUrl);
             return failed(method, displayUrl, reason);
         }
     }
 
-    private static Result failed(String method, String url, String reason) {
-        return new Result.Failed(WebRequest.describe(method, Url.escapeUnsafe(RedactedUrl.of(url))) + ": " + reason);
+    private Result failed(String method, String url, String reason) {
+        return new Result.Failed(WebRequest.describe(method, Url.escapeUnsafe(display.of(url))) + ": " + reason);
     }
 }

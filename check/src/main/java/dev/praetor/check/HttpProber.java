@@ -1,7 +1,6 @@
 package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
-import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.List;
@@ -12,21 +11,27 @@ import java.util.concurrent.CancellationException;
 public final class HttpProber implements Prober {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-    private static final int TOO_MANY_REQUESTS = 429;
+    static final int TOO_MANY_REQUESTS = 429;
 
     private final Timers timers;
     private final HttpCaller caller;
     private final HttpCaller.Call call;
+    private final UrlDisplay display;
     private final String displayUrl;
     private final HttpExpectation expected;
 
     public HttpProber(CheckType type, int outputMaximum, Timers timers, Dialer dialer) {
+        this(type, outputMaximum, timers, dialer, UrlDisplay.REDACTED);
+    }
+
+    HttpProber(CheckType type, int outputMaximum, Timers timers, Dialer dialer, UrlDisplay display) {
         Probe probe = type.probe();
         Map<String, List<String>> headers = probe.header() == null ? Map.of() : probe.header();
-        displayUrl = RedactedUrl.of(probe.http());
+        this.display = display;
+        displayUrl = display.of(probe.http());
         expected = HttpExpectation.of(probe);
         this.timers = timers;
-        caller = new HttpCaller(timers, dialer);
+        caller = new HttpCaller(timers, dialer, display);
         call = new HttpCaller.Call(
                 probe.method().isEmpty() ? "GET" : probe.method(),
                 probe.http(),
@@ -70,6 +75,6 @@ public final class HttpProber implements Prober {
 
     private String output(HttpCaller.Result.Responded response, String remark) {
         return "HTTP " + call.method() + " " + displayUrl + ": " + response.status() + remark + " Output: "
-                + response.body();
+                + (display.showsBody(call.url(), response.code()) ? response.body() : "(hidden)");
     }
 }

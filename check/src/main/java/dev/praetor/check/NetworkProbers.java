@@ -3,7 +3,12 @@ package dev.praetor.check;
 import dev.praetor.base.time.Timers;
 
 /** Creates the probers that need only the network, for both agents and servers. Thread-safe. */
-public record NetworkProbers(Timers timers, Dialer dialer) {
+public record NetworkProbers(Timers timers, Dialer dialer, UrlDisplay display) {
+
+    /** Creates the probers of an agent. */
+    public NetworkProbers(Timers timers, Dialer dialer) {
+        this(timers, dialer, UrlDisplay.REDACTED);
+    }
 
     /**
      * Returns the prober for a definition.
@@ -15,7 +20,7 @@ public record NetworkProbers(Timers timers, Dialer dialer) {
         Probe probe = type.probe();
         CheckKind kind = CheckKind.running(probe);
         return switch (kind) {
-            case HTTP -> new HttpProber(type, outputMaximum, timers, dialer);
+            case HTTP -> new HttpProber(type, outputMaximum, timers, dialer, display);
             case TCP -> new TcpProber(probe, timers, dialer, log);
             case UDP -> new UdpProber(probe, timers, dialer, log);
             case GRPC -> new GrpcProber(probe, timers, dialer);

@@ -36,9 +36,13 @@ public final class StoredChecks {
         return probe.osService().isEmpty() ? null : "An OSService check needs a local agent";
     }
 
-    /** A healthy database fails a role check until its next promotion, so the default lease must not remove it. */
+    /**
+     * A negative timeout turns the lease off. A healthy database fails a role check until its next promotion, so the
+     * default lease must not remove it.
+     */
     public static boolean hasLease(Probe probe) {
-        return probe.role().isEmpty() || probe.deregisterCriticalServiceAfter().isPositive();
+        Duration timeout = probe.deregisterCriticalServiceAfter();
+        return timeout.isPositive() || (timeout.isZero() && probe.role().isEmpty());
     }
 
     /** Leaves out the fields that the catalog row holds, and raises an interval under 1s. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.proxy.ProxySettings;
+import dev.praetor.base.socket.AddressFilter;
 import dev.praetor.base.time.SleepingTimers;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -262,6 +264,26 @@ class TlsProbersTest {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
             assertThat(tcp("127.0.0.1:" + silent.getLocalPort(), ",\"Timeout\":\"100ms\""))
                     .isEqualTo(CheckResult.critical("i/o timeout"));
+        }
+    }
+
+    @Test
+    void anUntrustedCaIsARefusalButAWrongNameIsNot() throws Exception {
+        SSLContext named = context("named", "-ext", "san=dns:test.example");
+        AtomicInteger refusals = new AtomicInteger();
+        Dialer dialer = Dialer.restrictedTo(AddressFilter.ALLOW_ALL, refusals::incrementAndGet);
+        try (ServerSocket target =
+                named.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            Thread.ofVirtual().start(() -> serve(target));
+            String fields = "\"Interval\":\"1s\",\"HTTP\":\"https://127.0.0.1:" + target.getLocalPort() + "\"";
+
+            CheckResult wrongName = new HttpProber(Definitions.of(fields).type(), 100, timers, dialer).probe();
+            assertThat(wrongName.status()).isEqualTo("critical");
+            assertThat(refusals).hasValue(0);
+
+            CheckType rightName = Definitions.of(fields + ",\"TLSServerName\":\"test.example\"").type();
+            assertThat(new HttpProber(rightName, 100, timers, dialer).probe().output()).contains("unknown authority");
+            assertThat(refusals).hasValue(1);
         }
     }
 }

@@ -8,7 +8,20 @@ public final class CertificateRejectedException extends CertificateException {
 
     private static final long serialVersionUID = 1;
 
-    CertificateRejectedException(String message, @Nullable Throwable cause) {
+    private final boolean untrusted;
+
+    CertificateRejectedException(String message, @Nullable Throwable cause, boolean untrusted) {
         super(message, cause);
+        this.untrusted = untrusted;
+    }
+
+    /** Returns whether a handshake failed because the peer's certificate has no valid chain to a trusted CA. */
+    public static boolean isUntrusted(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateRejectedException rejected) {
+                return rejected.untrusted;
+            }
+        }
+        return false;
     }
 }

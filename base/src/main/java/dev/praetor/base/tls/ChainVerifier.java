@@ -60,7 +60,8 @@ final class ChainVerifier {
             return;
         }
         if (rejection != null || platform == null) {
-            throw rejected(rejection == null ? ChainValidator.UNKNOWN_AUTHORITY : rejection, null);
+            String reason = rejection == null ? ChainValidator.UNKNOWN_AUTHORITY : rejection;
+            throw new CertificateRejectedException(prefix + reason, null, true);
         }
         try {
             check.check(platform);
@@ -69,12 +70,12 @@ final class ChainVerifier {
             while (rootCause.getCause() != null) {
                 rootCause = rootCause.getCause();
             }
-            throw rejected(String.valueOf(rootCause.getMessage()), e);
+            throw new CertificateRejectedException(prefix + rootCause.getMessage(), e, true);
         }
     }
 
     /** Creates the exception for a reason, which is the message that follows {@code x509: }. */
     CertificateRejectedException rejected(String reason, @Nullable Throwable cause) {
-        return new CertificateRejectedException(prefix + reason, cause);
+        return new CertificateRejectedException(prefix + reason, cause, false);
     }
 }

@@ -41,7 +41,7 @@ class TlsFailureTest {
     void reportsWhyACertificateWasRejected() {
         SSLHandshakeException failure = new SSLHandshakeException("(certificate_unknown) whatever");
         failure.initCause(new CertificateRejectedException(
-                ChainVerifier.ERROR_PREFIX + "certificate signed by unknown authority", null));
+                ChainVerifier.ERROR_PREFIX + "certificate signed by unknown authority", null, false));
         assertThat(TlsFailure.describe(new SSLException("outer", failure)))
                 .isEqualTo("tls: failed to verify certificate: x509: certificate signed by unknown authority");
     }

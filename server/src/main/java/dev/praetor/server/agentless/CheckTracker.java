@@ -39,6 +39,7 @@ import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +57,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Receives heartbeats and probe results on the leader, writes changes to the catalog, and ends TTLs and leases. It finds
  * cluster-owned checks in the state; others are added with {@link #track}. Each term starts every TTL and lease in full.
- * No timer runs while there are no checks.
+ * No timer runs while there are no checks. {@link TrackedCheck} explains when a lease runs.
  *
  * <p>Thread-safe. This object's lock guards the state, and is never held while proposing or completing a reply.
  */
@@ -92,6 +94,8 @@ public final class CheckTracker implements LeaderTask {
     /** Whether the feature is in use. Until then, restored checks stay as they are. */
     private boolean owning;
 
+    private volatile Consumer<String> leaseResetListener = _ -> {};
+    private boolean acceptingHeartbeats;
     private boolean sweepScheduled;
     private boolean flushScheduled;
     private boolean failing;
@@ -110,6 +114,7 @@ public final class CheckTracker implements LeaderTask {
     public synchronized void start(long newTerm) {
         term = newTerm;
         leading = true;
+        acceptingHeartbeats = settings.get().agentApi();
         load(consensus.snapshot());
     }
 
@@ -198,18 +203,17 @@ public final class CheckTracker implements LeaderTask {
     }
 
     /**
-     * Tracks a check of another node until its row is deleted. Idempotent.
+     * Tracks a probe of an external node until its row is deleted. Idempotent.
      *
-     * @param ttl zero for a probe
-     * @param deregisterAfter zero for the default lease
+     * @param deregisterAfter as in consul-esm, the instance never expires unless this is positive
      * @return false if it does not exist, would exceed {@code max_checks}, or this server is not the leader
      */
-    public synchronized boolean track(String node, String id, long version, Duration ttl, Duration deregisterAfter) {
+    public synchronized boolean track(String node, String id, long version, Duration deregisterAfter) {
         HealthCheck row = CatalogReads.check(consensus.snapshot(), node, id);
         if (!leading || row == null || (find(node, id) == null && room() < 1)) {
             return false;
         }
-        put(row, new TrackedCheck.Rules(version, ttl, true, deregisterAfter, 0));
+        put(row, new TrackedCheck.Rules(version, Duration.ZERO, deregisterAfter.isPositive(), deregisterAfter, 0));
         return true;
     }
 
@@ -224,8 +228,13 @@ public final class CheckTracker implements LeaderTask {
         return settings.get().maxChecks() - checks.size() - reserved.size();
     }
 
+    /** Sets the listener that gets the ID of a cluster-owned check after a registration has stopped its lease. */
+    public void onLeaseReset(Consumer<String> listener) {
+        leaseResetListener = listener;
+    }
+
     /**
-     * Reserves room for the checks of a registration, and starts the TTLs of those that exist again.
+     * Reserves room for the checks of a registration. Those that exist start their TTLs again, and their leases stop.
      *
      * @param removed how many checks the registration removes
      * @return releases the reservation; run it when the registration has succeeded or failed
@@ -246,9 +255,19 @@ public final class CheckTracker implements LeaderTask {
                     "Too many checks: agentless.max_checks is " + settings.get().maxChecks()
                             + "; deregister unused services or raise the limit");
         }
+        List<TrackedCheck> existing =
+                keys.stream().map(checks::get).filter(Objects::nonNull).toList();
+        if (existing.stream().anyMatch(writes::isExpiring)) {
+            // An unchanged registration could overtake the expiry, and would not make its check-and-set fail.
+            throw new TryAgainException("The instance's lease has just expired; register it again");
+        }
         reserved.addAll(added);
-        keys.stream().map(checks::get).filter(Objects::nonNull).forEach(check -> check.renewTtl(time.now()));
-        return () -> release(added);
+        List<TrackedCheck> reset = new ArrayList<>(existing);
+        reset.removeIf(check -> !check.restart(time.now()));
+        return () -> {
+            release(added);
+            reset.forEach(check -> leaseResetListener.accept(check.id));
+        };
     }
 
     private synchronized void release(List<CheckKey> keys) {
@@ -263,8 +282,7 @@ public final class CheckTracker implements LeaderTask {
         }
         AgentlessSettings current = settings.get();
         long now = time.now();
-        if (check.report(result.status(), current.discardOutput() ? "" : result.output(), now)
-                || check.isOutputDue(current, now)) {
+        if (check.report(result, current.discardOutput(), now) || check.isOutputDue(current, now)) {
             write(check, Author.CLUSTER);
         }
     }
@@ -291,7 +309,7 @@ public final class CheckTracker implements LeaderTask {
             throw new RpcException(
                     ErrorCode.CHECK_WITHOUT_TTL, "CheckID \"" + beat.checkId() + "\" does not have associated TTL");
         }
-        AgentlessSettings current = settings.get();
+        AgentlessSettings current = leaseSettings();
         int ownLimit = check.rules().outputMaxSize();
         int limit = ownLimit > 0 ? Math.min(ownLimit, current.outputMaxSize()) : current.outputMaxSize();
         String output = current.discardOutput() ? "" : Output.truncateHead(beat.output(), limit);
@@ -328,7 +346,7 @@ public final class CheckTracker implements LeaderTask {
     /** Returns the time until a check's lease ends, or null if it is not running. */
     public synchronized @Nullable Duration leaseLeft(String node, String id) {
         TrackedCheck check = find(node, id);
-        long left = check == null ? Long.MAX_VALUE : check.leaseLeft(settings.get(), time.now());
+        long left = check == null ? Long.MAX_VALUE : check.leaseLeft(leaseSettings(), time.now());
         return left == Long.MAX_VALUE ? null : Duration.ofNanos(Math.max(1, left));
     }
 
@@ -353,6 +371,16 @@ public final class CheckTracker implements LeaderTask {
         return new TryAgainException(ErrorCode.NO_LEADER, "No cluster leader");
     }
 
+    /** Returns the settings. If they have turned the agent API on, it first restarts the TTLs that nobody could renew. */
+    private AgentlessSettings leaseSettings() {
+        AgentlessSettings current = settings.get();
+        if (current.agentApi() && !acceptingHeartbeats) {
+            checks.values().stream().filter(TrackedCheck::hasTtl).forEach(check -> check.restart(time.now()));
+        }
+        acceptingHeartbeats = current.agentApi();
+        return current;
+    }
+
     private void scheduleSweep() {
         if (!sweepScheduled && !checks.isEmpty()) {
             sweepScheduled = true;
@@ -362,7 +390,7 @@ public final class CheckTracker implements LeaderTask {
 
     private synchronized void sweep() {
         sweepScheduled = false;
-        AgentlessSettings current = settings.get();
+        AgentlessSettings current = leaseSettings();
         long now = time.now();
         for (TrackedCheck check : checks.values()) {
             boolean due = check.leaseLeft(current, now) <= 0 || check.isOutputDue(current, now);
@@ -393,7 +421,7 @@ public final class CheckTracker implements LeaderTask {
             flushScheduled = false;
             queue = writes;
             batchTerm = term;
-            batch = queue.next(consensus.snapshot(), settings.get(), time.now());
+            batch = queue.next(consensus.snapshot(), leaseSettings(), time.now());
             if (batch == null) {
                 return;
             }

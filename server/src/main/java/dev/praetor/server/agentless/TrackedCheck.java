@@ -9,6 +9,16 @@ import java.time.Duration;
 /**
  * The leader's memory of one check: its latest report, TTL and lease. Times are nanoseconds of a {@link RunningTime}.
  * Guarded by the {@link CheckTracker}'s lock.
+ *
+ * <p>An expired lease deletes an instance, and nothing registers a probed instance again. The invariant is therefore
+ * that <b>only evidence about an instance removes it</b>. Evidence is a probe that was sent and failed, a critical
+ * heartbeat, or a TTL that ran out while the servers accepted heartbeats. The lease starts with the first evidence since
+ * the check was last registered. Any other result stops it, and so does a new registration, because the earlier evidence
+ * may be about a predecessor with the same ID.
+ *
+ * <p>Timing the critical status instead does not work. A check is also critical before its first result, while {@code
+ * check_cidrs} excludes its target, while flap damping holds it, and after it has taken over a predecessor's row. For the
+ * same reason, a new leader waits for new evidence, unless the row itself says that the TTL has expired.
  */
 final class TrackedCheck {
 
@@ -37,7 +47,7 @@ final class TrackedCheck {
     private boolean outputUnwritten;
     private boolean ttlExpired;
     private long renewedAt;
-    private long criticalSince;
+    private long leaseStartedAt = NEVER;
     private long writtenAt = NEVER;
 
     TrackedCheck(HealthCheck row, Rules rules, long now) {
@@ -64,55 +74,75 @@ final class TrackedCheck {
     void redefine(Rules changed, long now) {
         if (!changed.equals(rules)) {
             rules = changed;
-            renewedAt = now;
-            criticalSince = now;
+            restart(now);
             writtenAt = NEVER;
         }
+    }
+
+    /** Starts the TTL again and stops the lease. Returns whether the lease was running. */
+    boolean restart(long now) {
+        boolean running = leaseStartedAt != NEVER;
+        renewedAt = now;
+        ttlExpired = false;
+        leaseStartedAt = NEVER;
+        return running;
     }
 
     /** Takes over a status that someone else has written. */
     void adopt(HealthCheck row, long now) {
         hasService = !row.serviceId().isEmpty();
         if (!ServicePolicy.isHeld(row) && !row.status().equals(status)) {
-            set(row.status(), row.output(), now);
+            ttlExpired = hasTtl()
+                    && row.status().equals(CheckResult.CRITICAL)
+                    && row.output().startsWith(TTL_EXPIRED);
+            set(row.status(), row.output(), ttlExpired, now);
             outputUnwritten = false;
-            ttlExpired = isCritical() && output.startsWith(TTL_EXPIRED);
             renewedAt = now;
         }
     }
 
     /** Records a probe's result, and returns whether the status changed. */
-    boolean report(String newStatus, String newOutput, long now) {
+    boolean report(CheckResult result, boolean discardOutput, long now) {
+        String newOutput = discardOutput ? "" : result.output();
         outputUnwritten |= !newOutput.equals(output);
-        return set(newStatus, newOutput, now);
+        return set(result.status(), newOutput, !result.inconclusive(), now);
     }
 
     /** Records a heartbeat, and returns whether the status changed. */
     boolean heartbeat(String newStatus, String newOutput, long now) {
         renewedAt = now;
         ttlExpired = false;
-        return set(newStatus, newOutput, now);
+        return set(newStatus, newOutput, true, now);
     }
 
-    void renewTtl(long now) {
-        renewedAt = now;
+    boolean hasTtl() {
+        return rules.ttl().isPositive();
     }
 
     /** Turns critical if the TTL has just ended, and returns whether it has. */
     boolean expireTtl(long now, boolean discardOutput) {
-        if (ttlExpired
-                || !rules.ttl().isPositive()
-                || now - renewedAt < rules.ttl().toNanos()) {
+        if (ttlExpired || !hasTtl() || now - renewedAt < rules.ttl().toNanos()) {
             return false;
         }
         ttlExpired = true;
-        String message =
-                output.isEmpty() ? TTL_EXPIRED : TTL_EXPIRED + " (last output before timeout follows): " + output;
-        set(CheckResult.CRITICAL, discardOutput ? "" : message, now);
+        set(CheckResult.CRITICAL, discardOutput ? "" : expiryOutput(), true, now);
         return true;
     }
 
-    private boolean set(String newStatus, String newOutput, long now) {
+    /** A TTL that expires again after a restart must not make the output grow. */
+    private String expiryOutput() {
+        if (output.startsWith(TTL_EXPIRED)) {
+            return output;
+        }
+        return output.isEmpty() ? TTL_EXPIRED : TTL_EXPIRED + " (last output before timeout follows): " + output;
+    }
+
+    private boolean set(String newStatus, String newOutput, boolean isEvidence, long now) {
+        if (!isEvidence || !newStatus.equals(CheckResult.CRITICAL)) {
+            leaseStartedAt = NEVER;
+        } else if (leaseStartedAt == NEVER) {
+            leaseStartedAt = now;
+        }
         // An equal output stays shared with the catalog row.
         if (!newOutput.equals(output)) {
             output = newOutput;
@@ -121,18 +151,14 @@ final class TrackedCheck {
             return false;
         }
         status = newStatus;
-        criticalSince = now;
         return true;
-    }
-
-    private boolean isCritical() {
-        return status.equals(CheckResult.CRITICAL);
     }
 
     /** Returns the nanoseconds until the instance expires, or {@link Long#MAX_VALUE} if no lease is running. */
     long leaseLeft(AgentlessSettings settings, long now) {
-        return hasService && rules.leased() && isCritical()
-                ? settings.lease(rules.deregisterAfter()).toNanos() - (now - criticalSince)
+        boolean heartbeatsRefused = hasTtl() && !settings.agentApi();
+        return hasService && rules.leased() && leaseStartedAt != NEVER && !heartbeatsRefused
+                ? settings.lease(rules.deregisterAfter()).toNanos() - (now - leaseStartedAt)
                 : Long.MAX_VALUE;
     }
 

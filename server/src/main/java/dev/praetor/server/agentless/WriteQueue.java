@@ -16,10 +16,12 @@ import dev.praetor.state.table.HeapSize;
 import dev.praetor.state.table.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,7 @@ final class WriteQueue {
 
     private final Map<TrackedCheck, Write> queued = new LinkedHashMap<>();
     private final Map<TrackedCheck, Write> inFlight = new HashMap<>();
+    private final Set<TrackedCheck> expiring = new HashSet<>();
     private int batches;
 
     void add(TrackedCheck check, Author author) {
@@ -58,6 +61,11 @@ final class WriteQueue {
     Write latest(TrackedCheck check) {
         Write write = queued.get(check);
         return write != null ? write : inFlight.get(check);
+    }
+
+    /** Returns whether the removal of a check's instance is in flight. */
+    boolean isExpiring(TrackedCheck check) {
+        return expiring.contains(check);
     }
 
     /** Drops the queued write of a removed check, and returns its waiters. */
@@ -103,6 +111,7 @@ final class WriteQueue {
             ServiceInstance instance = CatalogReads.service(state, row.node(), row.serviceId());
             bytes += HeapSize.of(row) + HeapSize.of(instance) + check.output().length();
             if (expired && instance != null) {
+                expiring.add(check);
                 addExpiry(batch, row, instance.service());
             } else {
                 addStatus(batch, row, check);
@@ -137,7 +146,10 @@ final class WriteQueue {
 
     void finish(Batch batch) {
         batches--;
-        batch.writes().forEach(write -> inFlight.remove(write.check()));
+        for (Write write : batch.writes()) {
+            inFlight.remove(write.check());
+            expiring.remove(write.check());
+        }
     }
 
     /** Queues a finished write again. A newer write of the same check takes over its waiters. */

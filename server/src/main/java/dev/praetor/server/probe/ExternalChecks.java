@@ -5,7 +5,6 @@ import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,12 +50,7 @@ final class ExternalChecks {
             return;
         }
         long version = row.raftIndex().modifyIndex();
-        if (tracker.track(
-                key.node(),
-                key.checkId(),
-                version,
-                Duration.ZERO,
-                row.definition().deregisterCriticalServiceAfter())) {
+        if (tracker.track(key.node(), key.checkId(), version, row.definition().deregisterCriticalServiceAfter())) {
             overLimit.remove(key);
             running.put(key, row);
             coordinator.put(row, ExternalDefinitions.encode(row.definition()), version);

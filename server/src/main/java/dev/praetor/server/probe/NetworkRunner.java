@@ -8,6 +8,8 @@ import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.Dialer;
 import dev.praetor.check.NetworkProbers;
+import dev.praetor.check.UrlDisplay;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Runs the probers of client agents, each probe on its own virtual thread. */
@@ -24,15 +26,15 @@ record NetworkRunner(Timers timers) implements ProbeRunner {
 
     private CheckResult probe(CheckType check, CheckCidrs allowed, int outputMaxSize) {
         try {
-            CheckResult result = new NetworkProbers(timers, Dialer.restrictedTo(allowed))
+            AtomicBoolean refused = new AtomicBoolean();
+            Dialer dialer = Dialer.restrictedTo(allowed, () -> refused.set(true));
+            CheckResult result = new NetworkProbers(timers, dialer, UrlDisplay.ORIGIN)
                     .create(check, outputMaxSize, CheckLog.SILENT)
                     .probe();
-            return new CheckResult(
-                    result.status(),
-                    UrlSecrets.removeFrom(result.output(), check.probe().http()));
+            return refused.get() ? CheckResult.notSent(result.output()) : result;
         } catch (InterruptedException | RuntimeException | Error cause) {
             // The message might quote the definition.
-            return CheckResult.critical(
+            return CheckResult.notSent(
                     "Check failed to run: " + cause.getClass().getName());
         }
     }

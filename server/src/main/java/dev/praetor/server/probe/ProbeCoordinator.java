@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Assigns each check to one healthy server, and passes results to the tracker. A failure needs a second opinion from
- * another server, which takes the check over if it disagrees. Lives for one term; owned by the leader's executor.
+ * another server, which takes the check over if its result is better. Warnings count as failures, because {@code
+ * FailuresBeforeWarning} turns failed probes into them. Lives for one term; owned by the leader's executor.
  */
 final class ProbeCoordinator implements WorkerLink.Listener {
 
@@ -65,9 +66,12 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         /** Whether the owner took the check over, and so keeps it while it is healthy. */
         boolean handedOver;
 
-        /** The owner's output while its failure is unconfirmed. */
+        /** Whether the result last passed to the tracker was inconclusive. */
+        boolean inconclusive;
+
+        /** The owner's latest result while its failure is unconfirmed. */
         @Nullable
-        String failure;
+        CheckResult failure;
 
         @Nullable
         Order secondOpinion;
@@ -135,6 +139,14 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         String status = agentless.tracker().status(key.node(), key.checkId());
         if (check != null && !check.status.isEmpty() && !check.status.equals(status)) {
             check.status = status;
+            assign(check, ownerOf(check), false);
+        }
+    }
+
+    /** Probes a check again at once, and drops its unconfirmed failure. */
+    void restart(CheckKey key) {
+        Assignment check = checks.get(key);
+        if (check != null) {
             assign(check, ownerOf(check), false);
         }
     }
@@ -228,23 +240,39 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         if (!byOrder.containsKey(report.id())) {
             return;
         }
-        boolean failed = report.status().equals(CheckResult.CRITICAL);
+        CheckResult result = new CheckResult(report.status().intern(), report.output(), report.inconclusive());
         Order opinion = check.secondOpinion;
         if (opinion != null && opinion.id() == report.id()) {
-            onSecondOpinion(check, opinion.link(), failed);
-        } else if (!failed) {
-            accept(check, new CheckResult(report.status().intern(), report.output()));
+            onSecondOpinion(check, opinion.link(), result);
+        } else if (result.status().equals(CheckResult.PASSING) || isBetter(result.status(), check.status)) {
+            accept(check, result);
         } else if (check.failure == null) {
-            onFailure(check, report.output());
+            onFailure(check, result);
+        } else {
+            check.failure = result;
         }
     }
 
-    /** A critical check also gets second opinions, or it would never recover on a server that is cut off from it. */
-    private void onFailure(Assignment check, String output) {
-        check.failure = output;
+    private static boolean isBetter(String status, String other) {
+        return severity(status) < severity(other);
+    }
+
+    private static int severity(String status) {
+        return switch (status) {
+            case CheckResult.PASSING -> 0;
+            case CheckResult.WARNING -> 1;
+            default -> 2;
+        };
+    }
+
+    /** A failing check also gets second opinions, or it would never recover on a server that is cut off from it. */
+    private void onFailure(Assignment check, CheckResult failure) {
+        check.failure = failure;
         boolean recentOpinion = check.opinions > 0
                 && context.clock().nanoTime() - check.opinionNanos < ProbeJob.RECHECK_INTERVAL.toNanos() / 2;
-        if (check.isCritical() && recentOpinion) {
+        if (recentOpinion
+                && !isBetter(check.status, failure.status())
+                && failure.inconclusive() == check.inconclusive) {
             acceptFailure(check);
         } else {
             requestSecondOpinion(check);
@@ -265,11 +293,16 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         }
     }
 
-    private void onSecondOpinion(Assignment check, WorkerLink second, boolean failed) {
+    private void onSecondOpinion(Assignment check, WorkerLink second, CheckResult opinion) {
         check.opinions++;
         check.opinionNanos = context.clock().nanoTime();
-        if (failed) {
-            acceptFailure(check);
+        CheckResult failure = Objects.requireNonNull(check.failure);
+        if (!isBetter(opinion.status(), failure.status())) {
+            // A server that sent no probe confirms nothing.
+            accept(
+                    check,
+                    new CheckResult(
+                            failure.status(), failure.output(), failure.inconclusive() || opinion.inconclusive()));
             return;
         }
         check.handedOver = true;
@@ -278,11 +311,20 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     }
 
     private void acceptFailure(Assignment check) {
-        accept(check, CheckResult.critical(Objects.requireNonNull(check.failure)));
+        accept(check, Objects.requireNonNull(check.failure));
     }
 
     private void accept(Assignment check, CheckResult result) {
         forgetFailure(check);
+        if (result.inconclusive() && !check.inconclusive) {
+            LOG.atWarn()
+                    .addKeyValue("node", check.key.node())
+                    .addKeyValue("check", check.key.checkId())
+                    .addKeyValue("output", result.output())
+                    .log("a server did not send a probe, so the check fails but its instance will not expire; review"
+                            + " agentless.check_cidrs and the servers' trusted CAs");
+        }
+        check.inconclusive = result.inconclusive();
         check.status = result.status();
         agentless.tracker().report(check.key.node(), check.key.checkId(), check.version, result);
     }

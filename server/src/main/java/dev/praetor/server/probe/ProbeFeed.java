@@ -88,6 +88,11 @@ final class ProbeFeed {
         executor.execute(this::applySettings);
     }
 
+    /** Probes a cluster-owned check again at once. Thread-safe. */
+    void restart(String checkId) {
+        executor.execute(() -> coordinator.restart(new CheckKey(Agentless.NODE, checkId)));
+    }
+
     /** Called on the apply thread. */
     void committed(StateSnapshot state, ChangeSet changes) {
         loadOwnedOnceAllowed(state);

@@ -19,7 +19,7 @@ final class ProbeJob {
     /** Limits how long one probe can hold a slot. */
     static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
 
-    /** How often a critical check is reported again, so that the leader can try it on another server. */
+    /** How often a check that does not pass is reported again, so that the leader can try it on another server. */
     static final Duration RECHECK_INTERVAL = Duration.ofMinutes(1);
 
     /** Room in the output for the URL and status that precede the response. */
@@ -32,6 +32,7 @@ final class ProbeJob {
 
     private final Thresholds thresholds;
     private String reportedStatus = "";
+    private boolean reportedInconclusive;
     private long reportedNanos;
 
     ProbeJob(ProbeOrder order, CheckType definition) {
@@ -58,12 +59,15 @@ final class ProbeJob {
             return null;
         }
         long elapsed = nowNanos - reportedNanos;
-        boolean recheck = status.equals(CheckResult.CRITICAL) && elapsed >= RECHECK_INTERVAL.toNanos();
-        if (status.equals(reportedStatus) && elapsed < updateInterval.toNanos() && !recheck) {
+        boolean recheck = !status.equals(CheckResult.PASSING) && elapsed >= RECHECK_INTERVAL.toNanos();
+        boolean unchanged = status.equals(reportedStatus) && result.inconclusive() == reportedInconclusive;
+        if (unchanged && elapsed < updateInterval.toNanos() && !recheck) {
             return null;
         }
         reportedStatus = status;
+        reportedInconclusive = result.inconclusive();
         reportedNanos = nowNanos;
-        return new ProbeReport(id, status, Output.truncateHead(result.output(), outputMaxSize + OUTPUT_PREFIX_BYTES));
+        String output = Output.truncateHead(result.output(), outputMaxSize + OUTPUT_PREFIX_BYTES);
+        return new ProbeReport(id, status, output, result.inconclusive());
     }
 }

@@ -36,6 +36,7 @@ public final class ProbeModule implements ServerModule {
         ProbeCalls calls = new ProbeCalls(context, worker);
         calls.register(registry);
         agentless.onSettings(() -> ifLeading(ProbeFeed::settingsChanged));
+        agentless.tracker().onLeaseReset(id -> ifLeading(current -> current.restart(id)));
         registry.afterRaftStops(worker::endSession);
         registry.leaderTask("probes", executor -> new LeaderTask() {
             @Override

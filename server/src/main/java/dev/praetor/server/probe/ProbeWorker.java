@@ -99,7 +99,8 @@ final class ProbeWorker {
             // The second opinion moves the check to a server that can.
             unsent.put(
                     order.id(),
-                    new ProbeReport(order.id(), CheckResult.CRITICAL, "The server cannot read the check's definition"));
+                    new ProbeReport(
+                            order.id(), CheckResult.CRITICAL, "The server cannot read the check's definition", true));
             return;
         }
         ProbeJob job = new ProbeJob(order, definition);

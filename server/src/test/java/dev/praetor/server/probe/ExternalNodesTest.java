@@ -9,10 +9,13 @@ import dev.praetor.model.feature.Feature;
 import dev.praetor.server.ServerRelease;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.feature.UsedFeatures;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExternalNodesTest {
 
@@ -72,6 +75,45 @@ class ExternalNodesTest {
         probes.advance(3);
         assertThat(CatalogReads.services(probes.state(), "db")).isEmpty();
         assertThat(probes.observe()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, -1})
+    void keepsAServiceWithoutAPositiveTimeout(int seconds) {
+        probes.targets = (_, _) -> CheckResult.critical("refused");
+        probes.registerNode("db", true, Duration.ofSeconds(seconds));
+        probes.advance((int) ProbeCluster.DEFAULT_LEASE.toSeconds() + 10);
+
+        assertThat(probes.check("db").output()).isEqualTo("refused");
+    }
+
+    @Test
+    void aProbeThatWasNotSentStartsNoLeaseEvenAfterAnElection() {
+        probes.targets = (_, _) -> CheckResult.notSent("not allowed");
+        probes.registerNode("db", true);
+        probes.advance(30);
+        probes.kill(0);
+        probes.advance(30);
+        assertThat(probes.check("db").status()).isEqualTo("critical");
+
+        probes.targets = (_, _) -> CheckResult.passing("ok");
+        probes.advance(2);
+        assertThat(probes.check("db").status()).isEqualTo("passing");
+    }
+
+    @Test
+    void theLeaseRunsOnlyWhileProbesAreSent() {
+        probes.targets = (_, _) -> CheckResult.critical("refused");
+        probes.registerNode("db", true);
+        probes.advance(6);
+        probes.targets = (_, _) -> CheckResult.notSent("not allowed");
+        probes.advance(15);
+        probes.targets = (_, _) -> CheckResult.critical("refused");
+        probes.advance(9);
+        assertThat(CatalogReads.services(probes.state(), "db")).hasSize(1);
+
+        probes.advance(4);
+        assertThat(CatalogReads.services(probes.state(), "db")).isEmpty();
     }
 
     @Test

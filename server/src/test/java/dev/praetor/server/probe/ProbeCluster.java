@@ -8,8 +8,6 @@ import dev.praetor.check.CheckType;
 import dev.praetor.check.CheckTypeBuilder;
 import dev.praetor.check.ProbeBuilder;
 import dev.praetor.check.StoredChecks;
-import dev.praetor.consensus.Consensus;
-import dev.praetor.consensus.Submission;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.agentless.ClusterRegistration;
@@ -22,13 +20,12 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.request.DeregisterRequest;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.state.command.Command;
-import dev.praetor.state.lifecycle.AgentlessCommands;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +44,8 @@ import java.util.stream.IntStream;
 final class ProbeCluster implements AutoCloseable {
 
     static final Duration UPDATE_INTERVAL = Duration.ofSeconds(20);
+
+    static final Duration DEFAULT_LEASE = Duration.ofMinutes(10);
 
     record Call(int server, String target, CheckCidrs allowed) {}
 
@@ -68,7 +67,7 @@ final class ProbeCluster implements AutoCloseable {
 
     static AgentlessSettings settings(boolean external, String cidr, int maxChecks) {
         return new AgentlessSettings(
-                true, external, Duration.ofHours(1), List.of(cidr), maxChecks, UPDATE_INTERVAL, 4096, false);
+                true, external, DEFAULT_LEASE, List.of(cidr), maxChecks, UPDATE_INTERVAL, 4096, false);
     }
 
     void start(int number) {
@@ -145,20 +144,19 @@ final class ProbeCluster implements AutoCloseable {
         OwnedCheck check = new OwnedCheck(row(Agentless.NODE, id).type("tcp").build(), StoredChecks.encode(type));
         ClusterRegistration request =
                 new ClusterRegistration("", id, service(id), List.of(check), true, TestServer.NO_TOKEN);
-        List<String> errors = new ArrayList<>();
-        leader().node
-                .consensus()
-                .apply(new Command(AgentlessCommands.REGISTER, request), Consensus.ANY_TERM)
-                .whenDone(outcome -> errors.add(Submission.error(outcome)));
-        assertThat(errors).containsExactly("");
+        assertThat(leader().call(AgentlessMethods.REGISTER, request)).isTrue();
     }
 
     /** Registers a node of the same name in the catalog, with a critical check that has a lease of ten seconds. */
     void registerNode(String id, boolean external) {
+        registerNode(id, external, Duration.ofSeconds(10));
+    }
+
+    void registerNode(String id, boolean external, Duration lease) {
         HealthCheckDefinition definition = new HealthCheckDefinitionBuilder()
                 .tcp(id)
                 .interval(Duration.ofMillis(10))
-                .deregisterCriticalServiceAfter(Duration.ofSeconds(10))
+                .deregisterCriticalServiceAfter(lease)
                 .build();
         leader().call(
                         CatalogMethods.REGISTER,

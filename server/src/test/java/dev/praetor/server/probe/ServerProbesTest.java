@@ -105,6 +105,72 @@ class ServerProbesTest {
     }
 
     @Test
+    void aServerCutOffFromTheTargetsCausesNoWarningButAnOutageDoes() {
+        for (int number = 0; number < 30; number++) {
+            String id = "web" + number;
+            probes.register(
+                    id, new ProbeBuilder().tcp(id).failuresBeforeWarning(1).failuresBeforeCritical(5));
+        }
+        probes.advance(2);
+        List<HealthCheck> rows = probes.checks();
+
+        probes.targets = (server, _) -> server == 1 ? DOWN : UP;
+        probes.advance(10);
+        assertThat(probes.checks()).isEqualTo(rows);
+
+        probes.targets = (_, _) -> DOWN;
+        probes.advance(2);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("warning");
+        probes.advance(5);
+        assertThat(probes.checks()).extracting(HealthCheck::status).containsOnly("critical");
+    }
+
+    @Test
+    void aFailureThatWorsensDuringASecondOpinionIsNotLost() {
+        probes.register(
+                "web", new ProbeBuilder().tcp("web").failuresBeforeWarning(1).failuresBeforeCritical(2));
+        probes.advance(2);
+        int owner = probes.calls.getLast().server();
+
+        probes.targets = (_, _) -> DOWN;
+        probes.latency = _ -> Duration.ofSeconds(probes.calls.getLast().server() == owner ? 0 : 3);
+        probes.advance(6);
+
+        assertThat(probes.check("web").status()).isEqualTo("critical");
+    }
+
+    @Test
+    void aServerThatSentNoProbeDoesNotConfirmAFailure() {
+        probes.register("web", leased());
+        probes.advance(2);
+        int owner = probes.calls.getLast().server();
+
+        probes.targets = (server, _) -> server == owner ? DOWN : CheckResult.notSent("not allowed");
+        probes.advance(130);
+
+        assertThat(probes.check("web").status()).isEqualTo("critical");
+    }
+
+    @Test
+    void theLeaseOfAReplacementStartsWithItsOwnFirstFailure() {
+        probes.targets = (_, _) -> DOWN;
+        probes.register("web", leased());
+        probes.advance(8);
+
+        probes.latency = _ -> Duration.ofSeconds(4);
+        probes.register("web", leased());
+        probes.advance(4 + 9);
+        assertThat(probes.checks()).hasSize(1);
+
+        probes.advance(3);
+        assertThat(probes.checks()).isEmpty();
+    }
+
+    private static ProbeBuilder leased() {
+        return new ProbeBuilder().tcp("web").deregisterCriticalServiceAfter(Duration.ofSeconds(10));
+    }
+
+    @Test
     void aCutOffServerKeepsNeitherNewNorRecoveredChecksCritical() {
         probes.targets = (server, _) -> server == 1 ? DOWN : UP;
         probes.registerMany(30);

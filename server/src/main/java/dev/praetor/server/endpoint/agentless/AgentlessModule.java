@@ -59,7 +59,11 @@ public final class AgentlessModule implements ServerModule {
         BooleanSupplier serving = () -> settings.agentApi() && !AgentlessNode.isTaken(consensus.snapshot());
         implementWhile(() -> settings.agentApi(), registry, AgentlessMethods.REGISTER, register);
         implementWhile(serving, registry, AgentlessMethods.DEREGISTER, new AgentlessDeregister(context.proposals()));
-        implementWhile(serving, registry, AgentlessMethods.UPDATE, new AgentlessUpdate(tracker()));
+        implementWhile(
+                serving,
+                registry,
+                AgentlessMethods.UPDATE,
+                new AgentlessUpdate(tracker(), new RecentLeadership(consensus, context.clock())));
         implementWhile(serving, registry, AgentlessMethods.GET, reads::get);
         implementWhile(serving, registry, AgentlessMethods.LIST, reads::list);
     }

@@ -13,7 +13,8 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 
 /** Receives the heartbeat of a cluster-owned TTL check. */
-record AgentlessUpdate(CheckTracker tracker) implements ServiceMethod<CheckHeartbeat, Boolean> {
+record AgentlessUpdate(CheckTracker tracker, RecentLeadership leadership)
+        implements ServiceMethod<CheckHeartbeat, Boolean> {
 
     @Override
     public Reply<RpcResponse<Boolean>> call(CheckHeartbeat request, Permissions permissions) {
@@ -24,6 +25,6 @@ record AgentlessUpdate(CheckTracker tracker) implements ServiceMethod<CheckHeart
                         request,
                         state -> OwnedPermissions.requireCheck(permissions, state, request.checkId()),
                         () -> Authors.of(permissions, Author.REQUEST))
-                .map(Responses::unshared);
+                .then(exists -> leadership.confirm().map(_ -> Responses.unshared(exists)));
     }
 }

@@ -2,6 +2,10 @@ package dev.praetor.server.endpoint.agentless;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ForwardingConsensus;
+import dev.praetor.consensus.Leadership;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.agentless.CheckHeartbeat;
@@ -41,6 +45,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -223,13 +228,88 @@ class OwnedRegistrationsTest {
     }
 
     @Test
-    void registeringAgainKeepsTheStatusAndTheLease() {
+    void registeringAgainKeepsTheStatusButNotTheLease() {
         register("web", TTL);
         beat("critical", "down");
         seconds(5);
         register("web", TTL);
         assertThat(row().output()).isEqualTo("down");
-        assertExpiresAfter(25);
+        assertExpiresAfter(10 + 30);
+    }
+
+    @Test
+    void replacementOfAnExpiringInstanceGetsItsWholeTtlAndLease() {
+        register("web", TTL);
+        beat("passing", "fine");
+        seconds(39);
+        register("web", TTL);
+        seconds(20);
+        assertThat(row().output()).isEqualTo("TTL expired (last output before timeout follows): fine");
+        assertExpiresAfter(20);
+    }
+
+    @Test
+    void registrationWaitsForAnExpiryInFlight() {
+        register("web", TTL);
+        seconds(39);
+        cluster.delay(0);
+        seconds(2);
+        TestServer.Call<Boolean> registered = follower.start(AgentlessMethods.REGISTER, registration("web", TTL));
+        cluster.resume(0);
+        seconds(1);
+        assertThat(registered.value()).isTrue();
+        assertThat(row().status()).isEqualTo("passing");
+    }
+
+    @Test
+    void leaseOfANewCheckWaitsForItsFirstResult() {
+        String definition = "{\\'TTL\\':\\'1m\\',\\'DeregisterCriticalServiceAfter\\':\\'5s\\'}";
+        send(
+                        AgentlessMethods.REGISTER,
+                        "{'Service':{'Service':'web'},'Checks':[{'Check':{'CheckID':'web:0'},'Definition':'"
+                                + definition + "'}]}")
+                .value();
+        assertThat(row().status()).isEqualTo("critical");
+        assertExpiresAfter(60 + 5);
+    }
+
+    @Test
+    void negativeTimeoutTurnsTheLeaseOff() {
+        register("web", "{'TTL':'10s','DeregisterCriticalServiceAfter':'-1s'}");
+        seconds(700);
+        assertThat(row().status()).isEqualTo("critical");
+    }
+
+    @Test
+    void heartbeatWhoseWriteIsLostInAnElectionIsRepeatedOnTheNewLeader() {
+        register("web", "{'TTL':'1h'}");
+        cluster.consensus.isolate(List.of(TestCluster.id(0)));
+        TestServer.Call<Boolean> beat = leader.start(
+                AgentlessMethods.UPDATE, new CheckHeartbeat("", "web:0", "warning", "", TestServer.NO_TOKEN));
+        assertThat(beat.isDone()).isFalse();
+        seconds(3);
+        cluster.consensus.heal();
+        seconds(3);
+        assertThat(beat.value()).isTrue();
+        assertThat(row().status()).isEqualTo("warning");
+    }
+
+    @Test
+    void deposedLeaderThatHasNotNoticedAcknowledgesNothing() {
+        Leadership before = leader.node.consensus().leadership();
+        Consensus unaware = new ForwardingConsensus(leader.node.consensus()) {
+            @Override
+            public Leadership leadership() {
+                return before;
+            }
+        };
+        RecentLeadership recent = new RecentLeadership(unaware, cluster.clock);
+        List<Boolean> confirmed = new ArrayList<>();
+        recent.confirm().whenDone(outcome -> confirmed.add(outcome instanceof Outcome.Success<Void>));
+        cluster.consensus.isolate(List.of(TestCluster.id(0)));
+        seconds(3);
+        recent.confirm().whenDone(outcome -> confirmed.add(outcome instanceof Outcome.Success<Void>));
+        assertThat(confirmed).containsExactly(true, false);
     }
 
     @Test
@@ -439,13 +519,17 @@ class OwnedRegistrationsTest {
     }
 
     @Test
-    void switchingTheApiOffLetsInstancesExpire() {
+    void refusedHeartbeatsExpireNothing() {
         register("web", TTL);
         leader.node.agentless().configure(AgentlessSettings.OFF);
         assertThat(beat("passing", "")).isFalse();
         assertThat(follower.call(AgentlessMethods.REGISTER, registration("api")))
                 .isFalse();
-        assertExpiresAfter(40);
+        seconds(700);
+        assertThat(row().status()).isEqualTo("critical");
+
+        leader.node.agentless().configure(TestServer.agentApi(10));
+        assertExpiresAfter(10 + 30);
     }
 
     @Test
