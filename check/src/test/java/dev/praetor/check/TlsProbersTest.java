@@ -281,8 +281,10 @@ class TlsProbersTest {
             assertThat(wrongName.status()).isEqualTo("critical");
             assertThat(refusals).hasValue(0);
 
-            CheckType rightName = Definitions.of(fields + ",\"TLSServerName\":\"test.example\"").type();
-            assertThat(new HttpProber(rightName, 100, timers, dialer).probe().output()).contains("unknown authority");
+            CheckType rightName = Definitions.of(fields + ",\"TLSServerName\":\"test.example\"")
+                    .type();
+            assertThat(new HttpProber(rightName, 100, timers, dialer).probe().output())
+                    .contains("unknown authority");
             assertThat(refusals).hasValue(1);
         }
     }
