@@ -54,9 +54,10 @@ final class LauncherSizingTest {
         "agent -server-port=8400, client",
         "agent -server=false, client",
         "agent -server=false -config-dir servers, client",
-        "agent -hcl server=false -config-dir servers, client",
+        "agent -hcl server=false -config-dir servers, agent",
         "agent -hcl verify_server_hostname=true, client",
-        "agent -config-dir retired, client",
+        "agent -config-dir retired, agent",
+        "agent -config-dir clients, client",
         "agent --config-dir servers -config-file client.hcl, agent",
         "agent -config-file=servers/server.json, agent",
         "agent -config-file=/dev/null, agent",
@@ -67,7 +68,7 @@ final class LauncherSizingTest {
         "join -run @server.token, agent",
         "join -run @client.token, client",
         "join -run $(cat client.token), client",
-        "join -run -config-dir retired @deleted.token, client",
+        "join -run -config-dir clients @deleted.token, client",
         "join -run -, agent"
     })
     void usesTheCacheOfTheRole(String arguments, String cache) throws IOException {
@@ -75,7 +76,8 @@ final class LauncherSizingTest {
         write("servers/server.json", "{\"data_dir\": \"/data\", \"server\": true}");
         write("retired/a.hcl", "server = true");
         write("retired/b.hcl", "server = false");
-        write("retired/c.hcl.bak", "server = true");
+        write("clients/a.json", "{\"server\": false, \"ports\": {\"server\": 18300}}");
+        write("clients/a.hcl.bak", "server = true");
         write("server.token", token(true));
         write("client.token", token(false));
         assertThat(launch("", arguments))
@@ -90,7 +92,13 @@ final class LauncherSizingTest {
                 "{\"node_meta\":{\"rack\":\"#4\",\"url\":\"http://a/\\\"\"},\"server\":true}",
                 "server = true // was server = false",
                 "/* role */ server = \"true\" /* not server = false */",
-                "server = true\nnode_meta { note = \"never set server = false\" }"
+                "server = true\nnode_meta { note = \"never set server = false\" }",
+                "server = true\n/*\nserver = false\n*/",
+                "server = true\nnode_meta { server = \"false\" }",
+                "{\"server\":\r\n  true}",
+                "{\"Server\": true}",
+                "server /* role */ = true",
+                "server = 1"
             })
     void stringsAndCommentsDoNotHideAServer(String config) throws IOException {
         write("config/agent.hcl", config);
@@ -127,6 +135,39 @@ final class LauncherSizingTest {
         write("cgroup/a.slice/b.slice/cpu.max", "2000 10000");
         write("cgroup/a.slice/b.slice/praetor.service/memory.max", Long.toString(900 << 20));
         assertThat(launch("", "agent -server")).contains("-Xmx300m ", C1_ONLY);
+    }
+
+    @Test
+    void treatsTheThrottlingThresholdAsALimit() throws IOException {
+        write("cgroup/memory.max", Long.toString(900 << 20));
+        write("cgroup/memory.high", Long.toString(600 << 20));
+        assertThat(launch("", "agent -server")).contains("-Xmx300m ");
+    }
+
+    @Test
+    void findsTheLimitOfAnInvisibleAncestor() throws IOException {
+        write("proc/self/cgroup", "4:memory:/ecs/task/container");
+        write("cgroup/memory/memory.limit_in_bytes", "9223372036854771712");
+        write("cgroup/memory/memory.stat", "rss 0\nhierarchical_memory_limit " + (512 << 20) + "\ntotal_rss 0");
+        assertThat(launch("", "agent -server")).contains("-Xmx256m ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "25, true",
+        "25-ea, true",
+        "25.0.3, true",
+        "25.0.4.1, true",
+        "25.0.5, true",
+        "25.0.5.1, false",
+        "25.0.6, false",
+        "25.0.10, false"
+    })
+    void turnsOffTheBase64IntrinsicWhereItIsVulnerable(String version, boolean vulnerable) throws IOException {
+        write("runtime/release", "JAVA_VERSION=\"" + version + '"');
+        for (String command : List.of("agent", "members")) {
+            assertThat(launch("", command).contains("-XX:-UseBASE64Intrinsics")).isEqualTo(vulnerable);
+        }
     }
 
     /** Without a cgroup namespace, a container sees the host's path, but its own cgroup is mounted at the root. */
