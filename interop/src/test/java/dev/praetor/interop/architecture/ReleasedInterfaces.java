@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Reads {@code released/interfaces.txt}, which lists the commands, flags and Java API of release 30ddcf6. Add lines to
+ * Reads {@code released/interfaces.txt}, which lists the commands, flags and Java API of release a75b792. Add lines to
  * it when a release adds to these interfaces, and never remove a line.
  */
 final class ReleasedInterfaces {

@@ -1,7 +1,9 @@
 package dev.praetor.interop.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
@@ -17,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests that data from every release still loads: the data directories of a server and of a client agent, and a
  * snapshot. Each fixture also holds the last responses of that release. {@code first} is commit 8fc7e26; {@code second}
- * is commit 68434f4, with ACLs enabled; {@code third} is commit 30ddcf6, with history, key TTLs, a CA and peerings.
+ * is commit 68434f4, with ACLs enabled; {@code third} is commit 30ddcf6, with history, key TTLs, a CA and peerings;
+ * {@code fourth} is commit a75b792, with services without agents. {@code fourth-init} has its files from {@code init}
+ * and {@code join}.
  */
 @Tag("slow")
 final class ReleasedDataTest {
@@ -58,7 +61,7 @@ final class ReleasedDataTest {
         return Snapshots.json(Snapshots.get(agent.url(), path).body());
     }
 
-    /** The third fixture has two keys with the longest TTL, which is a year. */
+    /** The third and fourth fixtures have two keys with the longest TTL, which is a year. */
     private static boolean leasesHaveExpired() {
         return Instant.now().isAfter(Instant.parse("2027-12-28T09:00:00Z"));
     }
@@ -87,6 +90,10 @@ final class ReleasedDataTest {
         if (responses.containsKey("config")) {
             flags.add("-hcl=history { max_age = \"876000h\" }");
         }
+        if (role.equals("server") && String.valueOf(responses.get("config")).contains("agentless")) {
+            flags.add(
+                    "-hcl=agentless { agent_api = true, check_cidrs = [\"127.0.0.0/8\"], default_lease = \"87600h\" }");
+        }
         return flags;
     }
 
@@ -97,7 +104,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third"})
+    @ValueSource(strings = {"first", "second", "third", "fourth"})
     void serverKeepsItsDataAndRestoresTheSnapshot(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -138,13 +145,12 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third"})
+    @ValueSource(strings = {"first", "second", "third", "fourth"})
     void clientAgentKeepsItsServices(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
         try (TestAgent client = TestAgent.launch(Executable.path(), directory, flags("client", responses))) {
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(60))
+            await().atMost(Duration.ofSeconds(60))
                     .pollInterval(Duration.ofMillis(50))
                     .ignoreExceptionsMatching(starting ->
                             starting instanceof UncheckedIOException || starting instanceof IllegalStateException)
@@ -153,6 +159,44 @@ final class ReleasedDataTest {
             assertThat(Snapshots.map(read(client, "/v1/agent/checks")).keySet())
                     .isEqualTo(Snapshots.map(responses.get("checks")).keySet());
         }
+    }
+
+    @Test
+    void clusterFromInitKeepsItsIdentityAndMembers() throws IOException {
+        unpack("fourth-init");
+        String token = "?token="
+                + Files.readString(directory.resolve("s1/management.token")).strip();
+        try (TestAgent server = startEnrolled("s1", "server_rejoin_age_max = \"876000h\"")) {
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(
+                                    server.put("/v1/kv/after" + token, "").statusCode())
+                            .as(server::log)
+                            .isEqualTo(200));
+            assertThat(server.put("/v1/kv/anonymous", "").statusCode()).isEqualTo(403);
+            assertThat(server.get("/v1/catalog/nodes" + token).body()).contains("\"Node\":\"c1\"");
+
+            // A server renews its expired certificate, but a client agent would have to join again.
+            if (Instant.now().isBefore(Instant.parse("2027-03-29T00:00:00Z"))) {
+                try (TestAgent client = startEnrolled("c1", "retry_join = [\"" + server.lanAddress() + "\"]")) {
+                    await().ignoreExceptions()
+                            .untilAsserted(() -> assertThat(
+                                            client.get("/v1/kv/after" + token).statusCode())
+                                    .as(client::log)
+                                    .isEqualTo(200));
+                }
+            }
+        }
+    }
+
+    /** The fixture's files name the directory that they were created in, and the default ports. */
+    private TestAgent startEnrolled(String node, String settings) throws IOException {
+        Path config = directory.resolve(node + "/cluster.json");
+        Files.writeString(config, Files.readString(config).replace("/srv/", directory + "/"));
+        String ports = "ports { https = %d, grpc = -1, grpc_tls = -1 }"
+                .formatted(Ports.free(1).getFirst());
+        List<String> flags =
+                List.of("-config-file=" + config, "-hcl=" + ports, "-hcl=" + settings, "-client=127.0.0.1");
+        return TestAgent.launch(Executable.path(), directory, flags);
     }
 
     /**
