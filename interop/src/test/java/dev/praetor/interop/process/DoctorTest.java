@@ -3,6 +3,7 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.base.JavaRuntime;
 import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
@@ -41,6 +42,17 @@ final class DoctorTest {
         }
     }
 
+    /** The launcher does not decode escapes. */
+    @Test
+    void reportsAServerThatTheLauncherTookForAClient() throws IOException {
+        Path config = Files.writeString(directory.resolve("role.json"), "{\"\\u0073erver\": true}");
+        List<String> flags = List.of("-bootstrap", "-config-file=" + config, "-data-dir=" + directory.resolve("data"));
+        try (TestAgent server = TestAgent.start(directory, flags)) {
+            assertThat(server.log()).contains("is a server with a client agent's JVM options");
+            assertThat(server.get("/v1/praetor/doctor").body()).contains("Start the agent with the -server flag");
+        }
+    }
+
     @Test
     void reportsEveryCheckWithAndWithoutAServer() throws IOException {
         Path data = Files.createDirectories(directory.resolve("client"));
@@ -56,6 +68,7 @@ final class DoctorTest {
                             "ok clock",
                             "ok store",
                             "ok gc",
+                            JavaRuntime.current().isPatched() ? "ok runtime" : "warn runtime",
                             "ok certificates",
                             "warn tls",
                             "warn gossip",
@@ -74,7 +87,7 @@ final class DoctorTest {
                     .isEqualTo(200);
             server.kill();
             ExternalProgram.Result alone = run(client, "doctor");
-            assertThat(levels(alone)).hasSize(11).contains("fail leader", "warn clock", "ok acl");
+            assertThat(levels(alone)).hasSize(12).contains("fail leader", "warn clock", "ok acl");
             assertThat(alone.status()).isEqualTo(2);
             assertThat(client.get("/v1/praetor/doctor?token=" + NO_ACCESS).statusCode())
                     .isEqualTo(403);

@@ -21,6 +21,7 @@ public record Finding(@Key("ID") String id, String level, String message, String
             "disk",
             "store",
             "gc",
+            "runtime",
             "certificates",
             "tls",
             "gossip",

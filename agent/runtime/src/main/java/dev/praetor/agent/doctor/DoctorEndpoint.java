@@ -11,6 +11,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.xds.AgentMesh;
+import dev.praetor.base.JavaRuntime;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -89,6 +90,7 @@ public record DoctorEndpoint(
                 .then(found -> peerings.map(more -> merge(found, more)))
                 .then(found -> proxies.map(more -> merge(found, more)))
                 .map(found -> merge(found, features.local()))
+                .map(found -> merge(found, List.of(checkRuntime())))
                 .then(found -> Reply.by(Thread::startVirtualThread, () -> merge(found, checkAgent())))
                 .map(findings -> Response.json(JsonLists.encode(findings, FindingCodec.INSTANCE)));
     }
@@ -138,6 +140,10 @@ public record DoctorEndpoint(
             result.complete(outcome);
         });
         return result;
+    }
+
+    private Finding checkRuntime() {
+        return RuntimeCheck.of(config.node().name(), config.node().server(), JavaRuntime.current());
     }
 
     private List<Finding> checkAgent() {

@@ -8,6 +8,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.doctor.RuntimeCheck;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.start.Banner;
@@ -24,6 +25,7 @@ import dev.praetor.agent.start.Signals;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.start.StartRules;
 import dev.praetor.agent.tls.AgentTls;
+import dev.praetor.base.JavaRuntime;
 import dev.praetor.base.Platform;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.log.LogSystem;
@@ -33,6 +35,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.tls.ServerName;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.consensus.FatalErrorHandler;
+import dev.praetor.model.doctor.Finding;
 import dev.praetor.protocol.RpcException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -117,6 +120,11 @@ public final class AgentProcess {
             log.atInfo()
                     .addKeyValue("command", remedy)
                     .log("Create the startup cache to start faster and use less memory");
+        }
+        OpenJars.keep();
+        Finding runtime = RuntimeCheck.of(config.node().name(), config.node().server(), JavaRuntime.current());
+        if (!runtime.fix().isEmpty()) {
+            log.atWarn().addKeyValue("fix", runtime.fix()).log(runtime.message());
         }
         config.warnings().forEach(log::warn);
         config.unimplemented().forEach(log::warn);

@@ -37,14 +37,13 @@ final class BuiltInFiles {
     }
 
     private static Map<String, byte[]> ofJar(JarURLConnection connection, String directory) throws IOException {
-        connection.setUseCaches(false);
+        // The JVM caches this jar for all readers, so it stays open.
+        JarFile jar = connection.getJarFile();
         Map<String, byte[]> files = new HashMap<>();
-        try (JarFile jar = connection.getJarFile()) {
-            for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
-                if (entry.getName().startsWith(directory) && !entry.isDirectory()) {
-                    try (InputStream in = jar.getInputStream(entry)) {
-                        files.put(entry.getName().substring(directory.length()), in.readAllBytes());
-                    }
+        for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
+            if (entry.getName().startsWith(directory) && !entry.isDirectory()) {
+                try (InputStream in = jar.getInputStream(entry)) {
+                    files.put(entry.getName().substring(directory.length()), in.readAllBytes());
                 }
             }
         }
