@@ -16,6 +16,11 @@ require_empty() {
     [ ! -e "$1" ] || [ -z "$(ls -A "$1")" ] || fail "$1 is not empty; name a new directory"
 }
 
+# The x86-64 archive and Debian package bundle the build machine's JDK.
+require_patched_jdk() {
+    "$root/build/packages/src/main/build/check-runtime.sh" "$("$root/praetor" --jdk)" || fail 'set JAVA_HOME to a newer JDK 25'
+}
+
 # Runs a command with no network but loopback. Any processes that it leaves behind exit with it.
 isolated() {
     local options=(--net --pid --kill-child --mount-proc)

@@ -35,9 +35,5 @@ tr : '\n' <"$program/lib/classpath" | while read -r jar; do
     [ ! -f "$folder/$jar" ] || printf '%s:' "$jar"
 done | sed 's/:$//' >"$folder/lib/classpath"
 
-# The JDK modules that Praetor and its libraries use. java.naming is needed for certificate revocation lists.
-modules=java.base,java.logging,java.naming,java.net.http,java.sql,jdk.jfr,jdk.management,jdk.unsupported
-"$jdk/bin/jlink" ${jmods:+--module-path "$jmods"} --add-modules "$modules" --no-header-files --no-man-pages --output "$folder/runtime"
-find "$folder/runtime" -name '*.debuginfo' -delete
-# jlink copies the JDK's trust store, which Debian fills with the build machine's CAs. Praetor uses the system's CAs.
-rm -f "$folder/runtime/lib/security/cacerts"
+"${0%/*}/runtime.sh" "$jdk" "$jmods" "$folder/runtime"
+"${0%/*}/extend-sbom.sh" "$folder/sbom.cdx.json" "$folder/runtime"

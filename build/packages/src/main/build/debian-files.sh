@@ -1,21 +1,28 @@
 #!/bin/sh
-# debian-files.sh ARCHITECTURE DIRECTORY PACKAGE...: downloads Debian 13 packages from the system's configured mirror
-# and unpacks them into DIRECTORY. Works on any Debian release, installs nothing and does not need root.
+# debian-files.sh ARCHITECTURE DIRECTORY PACKAGE...: downloads Debian 13 packages, with their security updates, from the
+# system's configured mirrors and unpacks them into DIRECTORY. Works on any Debian release, installs nothing and does not
+# need root.
 set -e
 architecture=$1 folder=$2
 shift 2
-# shellcheck disable=SC2016 # apt-get expands the format.
-mirror=$(apt-get indextargets --format '$(REPO_URI) $(SUITE)' 'Created-By: Packages' | sed -n '/security/d; s/ .*//; /debian\/$/p' | head -n 1)
-if [ -z "$mirror" ]; then
-    echo 'debian-files: no Debian mirror found in the apt sources' >&2
-    exit 1
-fi
+
+# Prints the first configured mirror of a Debian archive.
+mirror_of() {
+    # shellcheck disable=SC2016 # apt-get expands the format.
+    apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' | grep -m 1 "/$1/$" && return
+    echo "debian-files: no $1 mirror found in the apt sources; add one and run apt-get update" >&2
+    return 1
+}
+
+mirror=$(mirror_of debian)
+security=$(mirror_of debian-security)
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/lists/partial" "$work/archives/partial" "$work/sources" "$folder/var/lib/dpkg/status.d"
 : >"$work/status"
-echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror trixie main" >"$work/sources/trixie.list"
+printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s %s main\n' \
+    "$mirror" trixie "$security" trixie-security >"$work/sources/trixie.list"
 cat >"$work/apt.conf" <<END
 APT::Architecture "$architecture";
 APT::Architectures { "$architecture"; };
@@ -27,7 +34,8 @@ Dir::Etc::sourcelist "/dev/null";
 Dir::Etc::sourceparts "$work/sources";
 END
 export APT_CONFIG="$work/apt.conf"
-apt-get -qq update
+# By default, apt only warns about an unreachable mirror, and would then choose unpatched versions.
+apt-get -qq --error-on=any update
 (cd "$work" && apt-get -qq download "$@")
 for package in "$work"/*.deb; do
     dpkg-deb --extract "$package" "$folder"

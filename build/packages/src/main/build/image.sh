@@ -1,9 +1,10 @@
 #!/bin/sh
-# image.sh BUNDLE TARGET VERSION ARCHITECTURE: builds the container image from a bundle (see bundle.sh), as an OCI
-# archive. Needs neither a container daemon nor root.
+# image.sh BUNDLE TARGET VERSION ARCHITECTURE JDK: builds the container image from a bundle (see bundle.sh), as an OCI
+# archive. Needs neither a container daemon nor root. The Java runtime is Debian's, like the rest of the image, so it has
+# the latest security fixes whatever the bundle's runtime is.
 set -e
 umask 022
-bundle=$1 target=$2 version=$3 architecture=$4
+bundle=$1 target=$2 version=$3 architecture=$4 jdk=$5
 here=${0%/*}
 date=2026-01-01T00:00:00Z
 image=$target/praetor-$version-image-$architecture.tar
@@ -20,11 +21,16 @@ work=$target/image-$architecture
 system=$work/system program=$work/program
 rm -rf "$work"
 mkdir -p "$system/usr/lib/praetor" "$program/usr/lib/praetor" "$program/usr/bin" "$program/usr/local/bin" "$work/image/blobs/sha256"
-if ! "$here/image-system.sh" "$system" "$architecture"; then
+if ! "$here/image-system.sh" "$system" "$architecture" ||
+    ! "$here/debian-files.sh" "$architecture" "$work/jdk" openjdk-25-jdk-headless; then
     echo "packages: skipping the $architecture image: could not download its Debian packages"
     rm -rf "$work"
     exit
 fi
+
+runtime=$system/usr/lib/praetor/runtime
+"$here/runtime.sh" "$jdk" "$work/jdk/usr/lib/jvm/java-25-openjdk-$architecture/jmods" "$runtime"
+cp "$work"/jdk/var/lib/dpkg/status.d/* "$system/var/lib/dpkg/status.d"
 
 # copy DIRECTORY FILE...: copies files from the bundle, keeping their relative paths.
 copy() {
@@ -35,15 +41,17 @@ copy() {
 
 # The runtime and libraries rarely change, so they go in a different layer from Praetor's own files.
 # shellcheck disable=SC2046
-copy "$system" runtime lib/native $(cd "$bundle" && find lib -name '*.jar' ! -name 'praetor-*')
+copy "$system" lib/native $(cd "$bundle" && find lib -name '*.jar' ! -name 'praetor-*')
 # shellcheck disable=SC2046
 copy "$program" praetor $(cd "$bundle" && find lib -maxdepth 1 -type f \( -name 'praetor-*' -o ! -name '*.jar' \)) LICENSE NOTICE THIRD-PARTY.md sbom.cdx.json licenses
+"$here/extend-sbom.sh" "$program/usr/lib/praetor/sbom.cdx.json" "$runtime" "$system"
+cp "$program/usr/lib/praetor/sbom.cdx.json" "${image%.tar}.cdx.json"
 ln -s ../lib/praetor/praetor "$program/usr/bin/praetor"
 ln -s praetor "$program/usr/bin/consul"
 install -m 755 "$here/../image/entrypoint.sh" "$program/usr/local/bin/docker-entrypoint.sh"
 # Set the timestamps before creating the startup cache, which records those of the jars.
 find "$system" "$program" -exec touch -h -d "$date" {} +
-"$here/image-cache.sh" "$work" "$architecture"
+"$here/image-cache.sh" "$work" "$architecture" "$bundle/runtime"
 
 # --- Assemble the image -----------------------------------------------------------------------------------------------
 # The archive is reproducible, except for the cache layer.

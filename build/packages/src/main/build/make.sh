@@ -21,11 +21,12 @@ make() {
     name=praetor-$version
     work=$target/$platform
     "$here/bundle.sh" "$program" "$work/$name" "$platform" "$jmods" "$target/native"
+    cp "$work/$name/sbom.cdx.json" "$target/$name-linux-$platform.cdx.json"
     pack "$work" "$name" "$target/$name-linux-$platform.tar.gz" &
     archive=$!
-    # Building the image creates the startup cache, which the Debian package also ships.
+    # Building the image also creates the Debian package's startup cache.
     rm -rf "$target/cache-$architecture"
-    "$here/image.sh" "$work/$name" "$target" "$version" "$architecture"
+    "$here/image.sh" "$work/$name" "$target" "$version" "$architecture" "$("$program/praetor" --jdk)"
     if command -v dpkg-deb >/dev/null 2>&1; then
         "$here/debian.sh" "$work/$name" "$target" "$version" "$architecture"
     else
