@@ -1,5 +1,6 @@
 package dev.praetor.server.replication;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateRequest;
@@ -7,6 +8,7 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.RaftIndex;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.FederationMethods;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
@@ -15,6 +17,7 @@ import dev.praetor.state.federation.FederationTables;
 import dev.praetor.state.modules.MessageType;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Replicates federation states. Lists contain the full states.
@@ -46,13 +49,24 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
 
     @Override
     public Entry entry(FederationState state) {
-        return new Entry(state.datacenter(), null, state.raftIndex().modifyIndex());
+        return entry(state, state.raftIndex().modifyIndex());
+    }
+
+    /** A state has no hash. Its index in the primary identifies it, and its time does after a restore. */
+    private static Entry entry(FederationState state, @Unsigned long primaryIndex) {
+        String version = Long.toUnsignedString(primaryIndex) + " " + state.updatedAt();
+        return new Entry(state.datacenter(), Bytes.of(version), primaryIndex);
+    }
+
+    @Override
+    public Entry fetchedEntry(FederationState state) {
+        return entry(state);
     }
 
     @Override
     public List<Entry> localEntries(StateSnapshot state) {
         return AclRows.all(state, FederationTables.STATES).stream()
-                .map(this::entry)
+                .map(replica -> entry(replica, replica.primaryModifyIndex()))
                 .toList();
     }
 
@@ -62,15 +76,17 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
     }
 
     @Override
-    public List<Command> removals(List<String> keys) {
-        return keys.stream()
-                .map(key -> command(
-                        FederationStateRequest.DELETE, new FederationState(key, null, Instant.EPOCH, 0, NO_INDEX)))
-                .toList();
+    public List<Command> commands(List<String> removed, List<FederationState> written) {
+        return Stream.concat(removals(removed), writes(written)).toList();
     }
 
-    @Override
-    public List<Command> writes(List<FederationState> states) {
+    private static Stream<Command> removals(List<String> keys) {
+        return keys.stream()
+                .map(key -> command(
+                        FederationStateRequest.DELETE, new FederationState(key, null, Instant.EPOCH, 0, NO_INDEX)));
+    }
+
+    private static Stream<Command> writes(List<FederationState> states) {
         return states.stream()
                 .map(state -> command(
                         FederationStateRequest.UPSERT,
@@ -79,8 +95,7 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
                                 state.meshGateways(),
                                 state.updatedAt(),
                                 state.raftIndex().modifyIndex(),
-                                state.raftIndex())))
-                .toList();
+                                state.raftIndex())));
     }
 
     private static Command command(String operation, FederationState state) {

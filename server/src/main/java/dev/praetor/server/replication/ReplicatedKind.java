@@ -30,6 +30,9 @@ public interface ReplicatedKind<S, R> {
     /** Returns the fields of a listed object that are compared. */
     Entry entry(S listed);
 
+    /** Returns the fields of a fetched object that are compared. */
+    Entry fetchedEntry(R fetched);
+
     /** Returns the compared fields of all local replicas. */
     List<Entry> localEntries(StateSnapshot state);
 
@@ -40,17 +43,14 @@ public interface ReplicatedKind<S, R> {
 
     /**
      * Returns the keys of local objects that must be deleted first because their names conflict with objects to be
-     * written. They are rewritten in the same round, since names are unique in the primary.
+     * written. They are rewritten in this round or the next, since names are unique in the primary.
      */
     default List<String> nameConflicts(StateSnapshot state, List<R> written) {
         return List.of();
     }
 
-    /** Returns commands that delete objects, each small enough for the log. */
-    List<Command> removals(List<String> keys);
-
-    /** Returns commands that write objects, each small enough for the log. */
-    List<Command> writes(List<R> objects);
+    /** Returns commands that delete some objects and write others, each small enough for the log. */
+    List<Command> commands(List<String> removed, List<R> written);
 
     /** Returns how many commands may be in flight at once without delaying client writes. */
     default int maxInFlight() {

@@ -15,6 +15,7 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Replicates policies, including the built-in ones.
@@ -47,12 +48,15 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     }
 
     @Override
+    public Entry fetchedEntry(ACLPolicy policy) {
+        return new Entry(
+                AclRows.key(policy.id()), policy.hash(), policy.raftIndex().modifyIndex());
+    }
+
+    @Override
     public List<Entry> localEntries(StateSnapshot state) {
         return AclRows.all(state, AclTables.POLICIES).stream()
-                .map(policy -> new Entry(
-                        AclRows.key(policy.id()),
-                        policy.hash(),
-                        policy.raftIndex().modifyIndex()))
+                .map(this::fetchedEntry)
                 .toList();
     }
 
@@ -70,16 +74,17 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     }
 
     @Override
-    public List<Command> removals(List<String> keys) {
-        return Batches.ofKeys(keys).stream()
-                .map(ids -> new Command(MessageType.ACL_POLICY_DELETE, new ACLPolicyBatchDeleteRequest(ids)))
-                .toList();
+    public List<Command> commands(List<String> removed, List<ACLPolicy> written) {
+        return Stream.concat(removals(removed), writes(written)).toList();
     }
 
-    @Override
-    public List<Command> writes(List<ACLPolicy> objects) {
+    private static Stream<Command> removals(List<String> keys) {
+        return Batches.ofKeys(keys).stream()
+                .map(ids -> new Command(MessageType.ACL_POLICY_DELETE, new ACLPolicyBatchDeleteRequest(ids)));
+    }
+
+    private static Stream<Command> writes(List<ACLPolicy> objects) {
         return Batches.ofObjects(objects, ACLPolicyCodec.INSTANCE).stream()
-                .map(policies -> new Command(MessageType.ACL_POLICY_SET, new ACLPolicyBatchSetRequest(policies)))
-                .toList();
+                .map(policies -> new Command(MessageType.ACL_POLICY_SET, new ACLPolicyBatchSetRequest(policies)));
     }
 }

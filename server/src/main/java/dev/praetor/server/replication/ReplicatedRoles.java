@@ -14,6 +14,7 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Replicates roles. A role may arrive before the policies it references.
@@ -45,6 +46,11 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     }
 
     @Override
+    public Entry fetchedEntry(ACLRole role) {
+        return entry(role);
+    }
+
+    @Override
     public List<Entry> localEntries(StateSnapshot state) {
         return AclRows.all(state, AclTables.ROLES).stream().map(this::entry).toList();
     }
@@ -63,16 +69,17 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     }
 
     @Override
-    public List<Command> removals(List<String> keys) {
-        return Batches.ofKeys(keys).stream()
-                .map(ids -> new Command(MessageType.ACL_ROLE_DELETE, new ACLRoleBatchDeleteRequest(ids)))
-                .toList();
+    public List<Command> commands(List<String> removed, List<ACLRole> written) {
+        return Stream.concat(removals(removed), writes(written)).toList();
     }
 
-    @Override
-    public List<Command> writes(List<ACLRole> objects) {
+    private static Stream<Command> removals(List<String> keys) {
+        return Batches.ofKeys(keys).stream()
+                .map(ids -> new Command(MessageType.ACL_ROLE_DELETE, new ACLRoleBatchDeleteRequest(ids)));
+    }
+
+    private static Stream<Command> writes(List<ACLRole> objects) {
         return Batches.ofObjects(objects, ACLRoleCodec.INSTANCE).stream()
-                .map(roles -> new Command(MessageType.ACL_ROLE_SET, new ACLRoleBatchSetRequest(roles, true)))
-                .toList();
+                .map(roles -> new Command(MessageType.ACL_ROLE_SET, new ACLRoleBatchSetRequest(roles, true)));
     }
 }

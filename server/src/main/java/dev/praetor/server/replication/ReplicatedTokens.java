@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,13 +91,18 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
     }
 
     @Override
+    public Entry fetchedEntry(ACLToken token) {
+        return new Entry(
+                AclRows.key(token.accessorId()),
+                content(token.hash(), token.secretId()),
+                token.raftIndex().modifyIndex());
+    }
+
+    @Override
     public List<Entry> localEntries(StateSnapshot state) {
         return AclRows.all(state, AclTables.TOKENS).stream()
                 .filter(token -> !token.local())
-                .map(token -> new Entry(
-                        AclRows.key(token.accessorId()),
-                        content(token.hash(), token.secretId()),
-                        token.raftIndex().modifyIndex()))
+                .map(this::fetchedEntry)
                 .toList();
     }
 
@@ -132,17 +138,18 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
     }
 
     @Override
-    public List<Command> removals(List<String> keys) {
-        return Batches.ofKeys(keys).stream()
-                .map(ids -> new Command(MessageType.ACL_TOKEN_DELETE, new ACLTokenBatchDeleteRequest(ids)))
-                .toList();
+    public List<Command> commands(List<String> removed, List<ACLToken> written) {
+        return Stream.concat(removals(removed), writes(written)).toList();
     }
 
-    @Override
-    public List<Command> writes(List<ACLToken> objects) {
+    private static Stream<Command> removals(List<String> keys) {
+        return Batches.ofKeys(keys).stream()
+                .map(ids -> new Command(MessageType.ACL_TOKEN_DELETE, new ACLTokenBatchDeleteRequest(ids)));
+    }
+
+    private static Stream<Command> writes(List<ACLToken> objects) {
         return Batches.ofObjects(objects, ACLTokenCodec.INSTANCE).stream()
                 .map(tokens -> GatedFields.command(
-                        MessageType.ACL_TOKEN_SET, new ACLTokenBatchSetRequest(tokens, false, true, false, true)))
-                .toList();
+                        MessageType.ACL_TOKEN_SET, new ACLTokenBatchSetRequest(tokens, false, true, false, true)));
     }
 }

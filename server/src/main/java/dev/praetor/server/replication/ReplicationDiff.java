@@ -17,7 +17,8 @@ public record ReplicationDiff(List<String> removed, List<String> written) {
     /**
      * Compares the objects of two datacenters, given in any order. Keys must be unique on each side.
      *
-     * @param since the primary's index up to which the replica is known to match; 0 if unknown
+     * @param since the primary's index up to which the replica is known to match; 0 if unknown. It only decides
+     *     about objects without a hash
      */
     public static ReplicationDiff of(List<Entry> original, List<Entry> replica, @Unsigned long since) {
         List<Entry> remote = sorted(original);
@@ -43,9 +44,11 @@ public record ReplicationDiff(List<String> removed, List<String> written) {
         return entries.stream().sorted(Comparator.comparing(Entry::key)).toList();
     }
 
+    /** Known content is always compared, so that a replica that went wrong for any reason is repaired. */
     private static boolean isChanged(Entry original, Entry replica, @Unsigned long since) {
-        return Long.compareUnsigned(original.index(), since) > 0
-                && (original.content() == null || !Objects.equals(original.content(), replica.content()));
+        return original.content() == null
+                ? Long.compareUnsigned(original.index(), since) > 0
+                : !Objects.equals(original.content(), replica.content());
     }
 
     boolean isEmpty() {

@@ -2,7 +2,6 @@ package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.wire.Unsigned;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.TaskSchedule;
 import java.time.Duration;
@@ -40,9 +39,9 @@ public final class Replicator<S, R> implements LeaderTask {
 
     private long term;
     private Pacing pacing;
-    private @Unsigned long lastIndex;
+    private Progress progress = Progress.UNKNOWN;
 
-    private @Nullable Reply<Long> round;
+    private @Nullable Reply<Progress> round;
 
     /**
      * @param needsToken whether replication requires a replication token
@@ -71,7 +70,7 @@ public final class Replicator<S, R> implements LeaderTask {
     @Override
     public void start(long newTerm) {
         term = newTerm;
-        lastIndex = 0;
+        progress = Progress.UNKNOWN;
         pacing = initialPacing.apply(now());
         begin();
     }
@@ -88,21 +87,21 @@ public final class Replicator<S, R> implements LeaderTask {
         }
         pacing = pacing.started(now());
         Executor callbacks = schedule.callbacks();
-        Reply<Long> requested = new Round<>(kind, tools, commands, term, secret, lastIndex).run();
+        Reply<Progress> requested = new Round<>(kind, tools, commands, term, secret, progress).run();
         round = requested;
         requested.whenDone(outcome -> callbacks.execute(() -> onRoundFinished(outcome)));
     }
 
-    private void onRoundFinished(Outcome<Long> outcome) {
+    private void onRoundFinished(Outcome<Progress> outcome) {
         switch (outcome) {
-            case Outcome.Success<Long>(Long index) -> {
-                lastIndex = index;
+            case Outcome.Success<Progress>(Progress reached) -> {
+                progress = reached;
                 pacing = pacing.succeeded();
-                observer.succeeded(index);
-                tools.observer().replicated(kind.metric(), index);
+                observer.succeeded(reached.listed());
+                tools.observer().replicated(kind.metric(), reached.listed());
             }
-            case Outcome.Failure<Long>(Throwable cause) -> {
-                lastIndex = 0;
+            case Outcome.Failure<Progress>(Throwable cause) -> {
+                progress = Progress.UNKNOWN;
                 pacing = pacing.failed();
                 String message = String.valueOf(cause.getMessage());
                 observer.failed(message);

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 class ReplicationDiffTest {
 
     @Test
-    void writesObjectsThatAreMissingOrNewerAndDifferent() {
+    void writesObjectsThatAreMissingOrDifferent() {
         List<Entry> original = List.of(entry("new", "a", 3), entry("same", "a", 9), entry("changed", "b", 9));
         List<Entry> replica = List.of(entry("same", "a", 50), entry("changed", "a", 51), entry("gone", "a", 52));
         assertThat(ReplicationDiff.of(original, replica, 8))
                 .isEqualTo(new ReplicationDiff(List.of("gone"), List.of("changed", "new")));
         assertThat(ReplicationDiff.of(original, replica, 9))
-                .as("objects that are not newer count as replicated")
-                .isEqualTo(new ReplicationDiff(List.of("gone"), List.of("new")));
+                .as("a difference is repaired even if its change counts as replicated")
+                .isEqualTo(new ReplicationDiff(List.of("gone"), List.of("changed", "new")));
     }
 
     @Test

@@ -40,6 +40,17 @@ public final class TrialState {
         }
     }
 
+    /** Deletes an entry and returns whether that is valid. */
+    public boolean delete(ConfigEntry entry) {
+        begin();
+        try {
+            new EntryStore(transaction).delete(entry);
+            return true;
+        } catch (CommandRejectedException invalid) {
+            return false;
+        }
+    }
+
     /** Returns the state after the writes. Services that they add have no virtual IP yet. */
     public StateSnapshot snapshot() {
         return StateSnapshot.of(base.index() + 1, base.offset(), base.floor(), transaction.freeze());
