@@ -10,6 +10,7 @@ import dev.praetor.base.metrics.LineSink;
 import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.MetricSink;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.metrics.SinkAddress;
 import dev.praetor.base.time.Time;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,31 +39,19 @@ final class MetricsFactory {
         List<MetricSink> sinks = new ArrayList<>();
         String statsite = settings.get(TelemetryKeys.STATSITE_ADDRESS);
         if (!statsite.isEmpty()) {
-            sinks.add(LineSink.statsite(host(statsite), port(statsite)));
+            SinkAddress.Network address = SinkAddress.network(statsite);
+            sinks.add(LineSink.statsite(address.host(), address.port()));
         }
         String statsd = settings.get(TelemetryKeys.STATSD_ADDRESS);
         if (!statsd.isEmpty()) {
-            sinks.add(LineSink.statsd(host(statsd), port(statsd)));
+            SinkAddress.Network address = SinkAddress.network(statsd);
+            sinks.add(LineSink.statsd(address.host(), address.port()));
         }
         String dogstatsd = settings.get(TelemetryKeys.DOGSTATSD_ADDR);
         if (!dogstatsd.isEmpty()) {
-            sinks.add(LineSink.dogstatsd(host(dogstatsd), port(dogstatsd), settings.get(TelemetryKeys.DOGSTATSD_TAGS)));
+            sinks.add(LineSink.dogstatsd(
+                    SinkAddress.networkOrSocketFile(dogstatsd), settings.get(TelemetryKeys.DOGSTATSD_TAGS)));
         }
         return sinks;
-    }
-
-    private static String host(String address) {
-        String host = address.substring(0, Math.max(0, address.lastIndexOf(':')));
-        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
-    }
-
-    private static int port(String address) {
-        try {
-            int port = Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
-            return port >= 0 && port <= 65_535 ? port : 0;
-        } catch (NumberFormatException none) {
-            // Consul also starts with such an address, and sends no metrics.
-            return 0;
-        }
     }
 }

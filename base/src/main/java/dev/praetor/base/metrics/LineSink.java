@@ -53,12 +53,17 @@ public final class LineSink implements MetricSink {
     }
 
     /**
-     * A sink for Datadog's agent, over UDP.
+     * A sink for Datadog's agent, over UDP or a Unix datagram socket.
      *
      * @param tags added to every value
      */
-    public static LineSink dogstatsd(String host, int port, List<String> tags) {
-        return new LineSink(LineFormat.DOGSTATSD, tags, new UdpTransport(host, port), host + ":" + port);
+    public static LineSink dogstatsd(SinkAddress address, List<String> tags) {
+        return switch (address) {
+            case SinkAddress.Network(String host, int port) ->
+                new LineSink(LineFormat.DOGSTATSD, tags, new UdpTransport(host, port), host + ":" + port);
+            case SinkAddress.SocketFile(String path) ->
+                new LineSink(LineFormat.DOGSTATSD, tags, new SocketFileTransport(path), path);
+        };
     }
 
     @Override

@@ -10,7 +10,7 @@ interface Transport extends AutoCloseable {
      *
      * @throws IOException if sending failed; later packets may still succeed
      */
-    void send(byte[] packet) throws IOException;
+    void send(byte[] packet) throws IOException, InterruptedException;
 
     @Override
     void close() throws IOException;

@@ -2,9 +2,21 @@ package dev.praetor.base.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollDomainDatagramChannel;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.unix.DomainDatagramPacket;
+import io.netty.channel.unix.DomainSocketAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,9 +26,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Lines as Consul 1.21.4 sends them to statsd, statsite and Datadog's agent. */
 final class LineSinkTest {
@@ -69,8 +87,8 @@ final class LineSinkTest {
     @Test
     void sendsTagsToDatadogsAgentAndNoHost() throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, loopback);
-                Metrics metrics =
-                        metrics(LineSink.dogstatsd("127.0.0.1", socket.getLocalPort(), List.of("env:test", "foo")))) {
+                Metrics metrics = metrics(LineSink.dogstatsd(
+                        SinkAddress.network(":" + socket.getLocalPort()), List.of("env:test", "foo")))) {
             emitMetrics(metrics);
             assertThat(receive(socket))
                     .isEqualTo(
@@ -78,6 +96,46 @@ final class LineSinkTest {
                                     + "consul.version:1|g|#env:test,foo,version:1.21.4,pre_release\n"
                                     + "consul.api.http:0.840738|ms|#env:test,foo,method:GET,path:v1 a:b\n");
         }
+    }
+
+    @Test
+    void sendsToAUnixSocketThatAppearsLateAndIsReplaced(@TempDir Path directory) throws Exception {
+        assumeTrue(Epoll.isAvailable());
+        Path socket = directory.resolve("dsd.socket");
+        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+        try (Metrics metrics =
+                metrics(LineSink.dogstatsd(SinkAddress.networkOrSocketFile("unix://" + socket), List.of("env:test")))) {
+            metrics.counter("client.rpc").increment();
+            for (int start = 0; start < 2; start++) {
+                Queue<String> received = new ConcurrentLinkedQueue<>();
+                Channel daemon = listen(loop, socket, received);
+                await().until(() -> {
+                    metrics.counter("client.rpc").increment();
+                    return !received.isEmpty();
+                });
+                assertThat(received.peek()).startsWith("consul.client.rpc:1|c|#env:test\n");
+                daemon.close().sync();
+                Files.deleteIfExists(socket);
+            }
+        } finally {
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
+        }
+    }
+
+    private static Channel listen(EventLoopGroup loop, Path socket, Queue<String> received)
+            throws InterruptedException {
+        return new Bootstrap()
+                .group(loop)
+                .channel(EpollDomainDatagramChannel.class)
+                .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
+                    @Override
+                    protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
+                        received.add(packet.content().toString(StandardCharsets.UTF_8));
+                    }
+                })
+                .bind(new DomainSocketAddress(socket.toString()))
+                .sync()
+                .channel();
     }
 
     @Test

@@ -1,9 +1,12 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.metrics.SinkAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Builds the telemetry configuration. Invalid filters are skipped with a warning (config.md sections 6 and 10.3). Not
@@ -19,13 +22,29 @@ final class TelemetryBuilder {
         this.warnings = warnings;
     }
 
-    TelemetryConfig build() {
+    TelemetryConfig build() throws ConfigException {
+        checkSink(TelemetryKeys.STATSD_ADDRESS, SinkAddress::network, "host:port");
+        checkSink(TelemetryKeys.STATSITE_ADDRESS, SinkAddress::network, "host:port");
+        checkSink(TelemetryKeys.DOGSTATSD_ADDR, SinkAddress::networkOrSocketFile, "host:port or unix:///path");
         return new TelemetryConfig(
                 settings.get(TelemetryKeys.METRICS_PREFIX),
                 settings.get(TelemetryKeys.DISABLE_HOSTNAME),
                 settings.get(TelemetryKeys.FILTER_DEFAULT),
                 filters(),
                 settings.get(TelemetryKeys.PROMETHEUS_RETENTION_TIME));
+    }
+
+    private void checkSink(Key<String> key, Consumer<String> parser, String form) throws ConfigException {
+        String address = settings.get(key);
+        if (address.isEmpty()) {
+            return;
+        }
+        try {
+            parser.accept(address);
+        } catch (IllegalArgumentException invalid) {
+            throw new ConfigException(
+                    key + " " + GoQuote.quote(address) + " is invalid: " + invalid.getMessage() + ". Use " + form);
+        }
     }
 
     private List<String> filters() {

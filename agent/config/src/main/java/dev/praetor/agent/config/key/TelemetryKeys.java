@@ -36,7 +36,7 @@ public final class TelemetryKeys {
             .doc("`host:port` of a statsite server (TCP).");
     public static final Key<String> DOGSTATSD_ADDR = KEYS.text(
                     "telemetry.dogstatsd_addr", "", "Telemetry.DogstatsdAddr")
-            .doc("`host:port` of a DogStatsD server.");
+            .doc("`host:port` (UDP) or `unix:///path` of a DogStatsD server.");
     public static final Key<List<String>> DOGSTATSD_TAGS = KEYS.strings(
                     "telemetry.dogstatsd_tags", List.of(), "Telemetry.DogstatsdTags")
             .doc("`name:value` tags for all DogStatsD metrics.");
