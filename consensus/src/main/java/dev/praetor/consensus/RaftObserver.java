@@ -33,6 +33,9 @@ public interface RaftObserver {
     /** Called after a quorum confirms leadership for a read. */
     default void readConfirmed(long durationNanos) {}
 
+    /** Called when this member starts an election by voting for itself in a new term. A pre-vote is not one. */
+    default void electionStarted() {}
+
     /** Called when this follower's election timeout expires without contact from the leader. */
     default void leaderContactLost() {}
 

@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The names of an RPC method's own metrics (metrics.md). Each is {@code null} if the method has no such metric.
  *
- * @param timer times successful calls on a server, such as {@code kvs.apply}. Timed calls count in {@code rpc.request}
- *     and all others in {@code rpc.query}.
+ * @param timer times calls on the server that runs the endpoint, such as {@code kvs.apply}
  * @param clientCounter the NAME in {@code client.api.NAME} and {@code client.api.success.NAME}
  * @param cacheType the TYPE in {@code cache.TYPE.hit} and {@code cache.TYPE.miss_new}
  * @param serviceQueries the PREFIX of per-service counters such as {@code PREFIX.service.query}

@@ -22,10 +22,12 @@ import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.AppliedIndex;
+import dev.praetor.server.route.CallObserver;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.ForwardedReads;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.LeaderTokens;
+import dev.praetor.server.route.ObservedRouter;
 import dev.praetor.server.route.Placement;
 import dev.praetor.server.route.RemoteLeader;
 import dev.praetor.server.route.ServerClient;
@@ -61,6 +63,7 @@ final class RequestRouting implements AutoCloseable {
     private final GuardedCalls guard;
     private final CallTimes times;
     private final DatacenterRoutes datacenters;
+    private volatile CallObserver observer = CallObserver.NONE;
 
     RequestRouting(
             ServerSettings settings,
@@ -129,14 +132,28 @@ final class RequestRouting implements AutoCloseable {
         ServerLinks links = tools.links();
         ServerClient leaderClient = links == null || leader == null ? null : new ServerClient(links.calls(), leader);
         Router router = new ServerRouter(
-                services, placement, leaderClient, reads, datacenters.calls(), times, guard, applied, phase);
-        return replication.router(
+                services,
+                placement,
+                leaderClient,
+                reads,
+                datacenters.calls(),
+                times,
+                guard,
+                applied,
+                phase,
+                () -> observer);
+        Router outermost = replication.router(
                 new GatedRouter(
                         router,
                         gate,
                         settings.datacenter(),
                         () -> placement.hold().canServe(true)),
                 datacenters.calls()::names);
+        return new ObservedRouter(outermost, () -> observer);
+    }
+
+    void observeCalls(CallObserver calls) {
+        observer = calls;
     }
 
     /** Creates the service that saves and restores snapshots on this server or another. */

@@ -79,6 +79,7 @@ import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.probe.ProbeModule;
 import dev.praetor.server.recovery.RecoveryModule;
 import dev.praetor.server.replication.Replication;
+import dev.praetor.server.route.CallObserver;
 import dev.praetor.server.route.RpcCalls;
 import dev.praetor.server.route.StreamAdmission;
 import dev.praetor.server.route.WriteOrigins;
@@ -378,6 +379,11 @@ public final class ServerNode implements AutoCloseable {
     /** Returns the router that sends RPCs to this server or another. */
     public Router router() {
         return router;
+    }
+
+    /** Sets the observer that measures all later RPCs. */
+    public void observeCalls(CallObserver observer) {
+        routing.observeCalls(observer);
     }
 
     /** Returns the routes to other datacenters. */

@@ -149,6 +149,7 @@ class ClientRouterTest {
         assertThat(read.isDone()).isFalse();
         cluster.timers.advance(HOLD.plusMillis(1));
         assertThat(read.error()).isIn("No cluster leader", "rpc error getting client: dial tcp: connection refused");
+        assertThat(failures).hasPositiveValue();
     }
 
     @Test
@@ -159,6 +160,7 @@ class ClientRouterTest {
                 new TestServer.Call<>(client.call(KvMethods.GET, unknownDatacenter, Caller.SELF));
         assertThat(read.error()).isEqualTo("rpc error making call: No path to datacenter");
         assertThat(selector.server()).isNotEqualTo(requested);
+        assertThat(failures).as("a rejection is not a failure of the servers").hasValue(0);
     }
 
     @Test
@@ -198,6 +200,7 @@ class ClientRouterTest {
         }
         servers.refresh();
         assertThat(read().error()).isEqualTo("No known Consul servers");
+        assertThat(failures).hasValue(1);
         TestServer.Call<String> leader =
                 new TestServer.Call<>(client.call(StatusMethods.LEADER, DCSpecificRequestCodec.ZERO, Caller.SELF));
         assertThat(leader.error()).isEqualTo("No known Consul servers");
@@ -236,6 +239,6 @@ class ClientRouterTest {
         String error = new TestServer.Call<>(client.call(KvMethods.APPLY, unknown, Caller.SELF)).error();
 
         assertThat(error).contains("Invalid KVS operation", "No cluster leader");
-        assertThat(failures).hasValue(1);
+        assertThat(failures).hasValue(0);
     }
 }

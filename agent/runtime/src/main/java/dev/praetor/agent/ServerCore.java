@@ -21,11 +21,11 @@ import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.limit.RpcRateLimiter;
 import dev.praetor.agent.limit.ThrottledRouter;
 import dev.praetor.agent.stream.RelayedStreams;
+import dev.praetor.agent.telemetry.CallTelemetry;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
 import dev.praetor.agent.telemetry.LeaderTelemetry;
 import dev.praetor.agent.telemetry.LeadershipTelemetry;
 import dev.praetor.agent.telemetry.LogTelemetry;
-import dev.praetor.agent.telemetry.MeteredServer;
 import dev.praetor.agent.telemetry.RpcTelemetry;
 import dev.praetor.agent.telemetry.ServerTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
@@ -148,12 +148,13 @@ record ServerCore(
                 () -> node.consensus().leadership().leading(),
                 metrics,
                 agent.clock);
+        node.observeCalls(new CallTelemetry(
+                metrics,
+                config.node().datacenter(),
+                () -> node.consensus().leadership().leading()));
         Router limited = new LimitedRouter(migration == null ? routerOf(config, node) : migration.router(), limiter);
         Router router = new ThrottledRouter(
-                new MeteredServer(limited, metrics),
-                RateLimit.following(agent::current, RateLimit::ofRpcs),
-                metrics,
-                agent.clock);
+                limited, RateLimit.following(agent::current, RateLimit::ofRpcs), metrics, agent.clock);
         ServerCore core = new ServerCore(
                 node, network, router, limiter, new PeerPort(node, limited, agent.clock, agent.timers), migration);
         node.peering().attach(config.settings().get(MeshKeys.PEERING_ENABLED), LeaderStreams::new);

@@ -28,6 +28,11 @@ public record MetricNames(String prefix, String host, List<String> filters, bool
         return id.kind() == Kind.GAUGE ? gauge(id.name()) : counter(id.name());
     }
 
+    /** Whether a filter allows exactly this counter or distribution. */
+    boolean requests(String name) {
+        return filters.contains("+" + counter(name));
+    }
+
     boolean allows(String fullName) {
         String best = "";
         boolean allowed = allowByDefault;

@@ -5,11 +5,15 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,7 @@ public final class Metrics implements AutoCloseable {
     private final ConcurrentMap<Id, Gauge> gauges = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> counters = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> samples = new ConcurrentHashMap<>();
+    private final Map<String, AtomicBoolean> optIns = new HashMap<>();
     private final NamedMetrics named;
     private final TaskFailureCollector taskFailures = new TaskFailureCollector();
     private final List<Runnable> closeTasks = new CopyOnWriteArrayList<>();
@@ -126,12 +131,21 @@ public final class Metrics implements AutoCloseable {
     }
 
     /** Replaces the name filters. The prefix and host are unchanged. */
-    public void filter(List<String> filters, boolean allowByDefault) {
+    public synchronized void filter(List<String> filters, boolean allowByDefault) {
         MetricNames changed = new MetricNames(names.prefix(), names.host(), filters, allowByDefault);
         names = changed;
+        optIns.forEach((name, enabled) -> enabled.set(changed.requests(name)));
         if (sinks != null) {
             sinks.names(changed);
         }
+    }
+
+    /**
+     * Returns whether an expensive metric is enabled, which takes a filter with exactly its name. The result follows
+     * {@link #filter} and is cheap to read.
+     */
+    public synchronized BooleanSupplier optIn(String name) {
+        return optIns.computeIfAbsent(name, _ -> new AtomicBoolean(names.requests(name)))::get;
     }
 
     /** Returns a gauge. The name excludes the prefix and host. */

@@ -70,6 +70,11 @@ public interface Reply<T> {
         return result;
     }
 
+    /** Passes the outcome to an observer just before the consumer gets it. The observer must not throw. */
+    default Reply<T> peek(Consumer<Outcome<T>> observer) {
+        return new PeekedReply<>(this, observer);
+    }
+
     /** Continues with the function's reply if this one succeeds. An exception from the function fails the result. */
     default <R> Reply<R> then(Function<? super T, Reply<R>> function) {
         return new MappedReply<>(this, function);

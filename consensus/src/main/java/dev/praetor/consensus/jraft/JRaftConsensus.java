@@ -34,6 +34,7 @@ import dev.praetor.consensus.jraft.rpc.RequestDispatcher;
 import dev.praetor.consensus.jraft.rpc.StartupBacklog;
 import dev.praetor.consensus.jraft.rpc.TransportOptions;
 import dev.praetor.consensus.jraft.storage.MeasuredLog;
+import dev.praetor.consensus.jraft.storage.MeasuredVotes;
 import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RocksLog;
@@ -152,7 +153,12 @@ public final class JRaftConsensus implements Consensus {
         BackoffOptions backoff =
                 new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, stalls::allowanceMillis);
         TransportOptions options = EngineOptions.of(
-                settings, transport, new Storages(measured, meta), machine, backoff, stalls::allowanceMillis);
+                settings,
+                transport,
+                new Storages(measured, new MeasuredVotes(meta, self, observer)),
+                machine,
+                backoff,
+                stalls::allowanceMillis);
         NodeManager.getInstance().addAddress(self.getEndpoint());
         node = new NodeImpl(ReplicatorWakeUps.group(), self);
         log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);

@@ -6,7 +6,6 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
-import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.SnapshotDirectory;
 import java.nio.file.Path;
 
@@ -17,9 +16,9 @@ import java.nio.file.Path;
 final class Storages extends DefaultJRaftServiceFactory {
 
     private final LogStorage log;
-    private final MetaFile meta;
+    private final RaftMetaStorage meta;
 
-    Storages(LogStorage log, MetaFile meta) {
+    Storages(LogStorage log, RaftMetaStorage meta) {
         this.log = log;
         this.meta = meta;
     }

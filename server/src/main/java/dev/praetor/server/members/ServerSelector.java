@@ -33,7 +33,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
 
     /**
      * @param isPlaintext whether connections to a server are plaintext
-     * @param onFailure called for each failed RPC
+     * @param onFailure called for each attempt that finds no server, no response or no leader
      */
     public ServerSelector(LanServers servers, Predicate<ServerAddress> isPlaintext, Random random, Runnable onFailure) {
         this.servers = servers;
@@ -51,6 +51,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
                 return first;
             }
         }
+        onFailure.run();
         MANAGER.warn("No servers available");
         throw new RpcException("No known Consul servers");
     }
@@ -89,8 +90,12 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
     public void noneResponded() {}
 
     @Override
-    public void failed(ServerAddress server, String method, String reason) {
+    public void unavailable() {
         onFailure.run();
+    }
+
+    @Override
+    public void failed(ServerAddress server, String method, String reason) {
         LOG.atError()
                 .addKeyValue("method", method)
                 .addKeyValue("server", server.hostAndPort())

@@ -3,8 +3,10 @@ package dev.praetor.server.route;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
+import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -85,6 +87,11 @@ public final class LeaderHold {
             return Reply.failed(new RpcException(ErrorCode.NO_LEADER, NO_LEADER));
         }
         return new HeldCall<>(this, stale, call).start();
+    }
+
+    /** Returns whether an attempt that failed with this error had no effect, so that {@link #call} tries again. */
+    public static boolean isRetried(Throwable cause) {
+        return cause instanceof NotLeaderException || cause instanceof TryAgainException;
     }
 
     /** Fails all waiting and future RPCs. */

@@ -37,6 +37,12 @@ public final class ServerClient {
 
         /** Called when an RPC to a server fails. */
         default void failed(ServerAddress server, String method, String reason) {}
+
+        /**
+         * Called in addition to {@link #failed} if the server did not respond or had no leader. Any other error, such
+         * as a denial, is the response of a working cluster.
+         */
+        default void unavailable() {}
     }
 
     private static final String CALL_ERROR_PREFIX = ErrorMessages.FORWARDED;
@@ -80,6 +86,10 @@ public final class ServerClient {
             Outcome<RpcResponse<R>> result = toOutcome(method, outcome, idempotent);
             if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
+            }
+            if (outcome instanceof Outcome.Failure<byte[]>(Throwable cause)
+                    && !(cause instanceof RemoteException rejected && rejected.code() != ErrorCode.NO_LEADER)) {
+                destination.unavailable();
             }
             response.complete(result);
         });

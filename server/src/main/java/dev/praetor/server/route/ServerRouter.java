@@ -35,6 +35,7 @@ public final class ServerRouter implements Router {
     private final GuardedCalls guard;
     private final AppliedIndex applied;
     private final PhaseGate phase;
+    private final Supplier<CallObserver> observer;
 
     /**
      * @param services this server's services
@@ -52,7 +53,8 @@ public final class ServerRouter implements Router {
             CallTimes times,
             GuardedCalls guard,
             AppliedIndex applied,
-            PhaseGate phase) {
+            PhaseGate phase,
+            Supplier<CallObserver> observer) {
         this.services = services;
         this.placement = placement;
         this.leader = leader;
@@ -62,6 +64,7 @@ public final class ServerRouter implements Router {
         this.guard = guard;
         this.applied = applied;
         this.phase = phase;
+        this.observer = observer;
     }
 
     @Override
@@ -86,7 +89,8 @@ public final class ServerRouter implements Router {
                 // Route the call again afterwards, because leadership may change during the wait.
                 return applied.await(minIndex.index()).then(_ -> call(method, request, caller));
             }
-            Reply<RpcResponse<R>> reply = callLocally(service, method.routing(), request);
+            Reply<RpcResponse<R>> reply =
+                    observer.get().serve(method, request, () -> callLocally(service, method.routing(), request));
             return IndexEnvelope.isRequestedBy(request) ? reply.map(this::withWriteIndex) : reply;
         };
         ServerClient leaderClient = leader;
@@ -95,7 +99,10 @@ public final class ServerRouter implements Router {
                 request,
                 local,
                 leaderClient == null ? local : () -> callLeader(leaderClient, method, request, caller),
-                datacenter -> datacenters.call(datacenter, method, request, caller));
+                datacenter -> {
+                    observer.get().leftDatacenter();
+                    return datacenters.call(datacenter, method, request, caller);
+                });
     }
 
     /**

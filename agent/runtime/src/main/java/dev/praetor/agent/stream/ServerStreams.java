@@ -76,6 +76,7 @@ final class ServerStreams implements AutoCloseable {
         @Override
         public void failed(CallFailedException cause) {
             servers.failed(server, "subscribe", String.valueOf(cause.getMessage()));
+            servers.unavailable();
             end();
             startWaiting(null);
         }

@@ -6,27 +6,25 @@ import dev.praetor.consensus.Leadership;
 import java.util.function.Consumer;
 
 /**
- * Counts transitions to leader, follower and candidate in {@code raft.state.*} (metrics.md section 2). Never called
+ * Counts transitions to leader and follower in {@code raft.state.*} (metrics.md section 2). Never called
  * concurrently.
  */
 public final class LeadershipTelemetry implements Consumer<Leadership> {
 
     private final Sample leader;
     private final Sample follower;
-    private final Sample candidate;
 
     public LeadershipTelemetry(Metrics metrics) {
         leader = metrics.counter("raft.state.leader");
         follower = metrics.counter("raft.state.follower");
-        candidate = metrics.counter("raft.state.candidate");
     }
 
     @Override
     public void accept(Leadership now) {
         if (now.leading()) {
             leader.increment();
-            return;
+        } else if (!now.leaderId().isEmpty()) {
+            follower.increment();
         }
-        (now.leaderId().isEmpty() ? candidate : follower).increment();
     }
 }

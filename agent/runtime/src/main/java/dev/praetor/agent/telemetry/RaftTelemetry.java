@@ -25,6 +25,7 @@ final class RaftTelemetry implements RaftObserver {
     private final Gauge lastRestoreTime;
     private final Sample reads;
     private final Sample readTime;
+    private final Sample elections;
     private final Sample heartbeatTimeouts;
     private final Sample leaseTimeouts;
 
@@ -43,6 +44,7 @@ final class RaftTelemetry implements RaftObserver {
         lastRestoreTime = metrics.gauge("raft.fsm.lastRestoreDuration");
         reads = metrics.counter("raft.verify_leader");
         readTime = metrics.sample("rpc.consistentRead");
+        elections = metrics.counter("raft.state.candidate");
         heartbeatTimeouts = metrics.counter("raft.transition.heartbeat_timeout");
         leaseTimeouts = metrics.counter("raft.transition.leader_lease_timeout");
     }
@@ -83,6 +85,11 @@ final class RaftTelemetry implements RaftObserver {
     public void readConfirmed(long tookNanos) {
         reads.increment();
         readTime.add(tookNanos / 1e6);
+    }
+
+    @Override
+    public void electionStarted() {
+        elections.increment();
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.RaftStats;
 import dev.praetor.gossip.Member;
+import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.agentless.AgentlessSettings;
@@ -156,7 +157,8 @@ public final class ServerTelemetry implements Runnable {
 
     private static double countWithRole(List<Member> members, String role) {
         return (double) members.stream()
-                .filter(member -> member.tag("role").equals(role))
+                .filter(member -> member.status() == MemberStatus.ALIVE
+                        && member.tag("role").equals(role))
                 .count();
     }
 }

@@ -26,14 +26,18 @@ import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.members.ServerTags;
+import dev.praetor.server.route.CallObserver;
+import dev.praetor.server.route.ObservedRouter;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
@@ -110,6 +114,7 @@ class TelemetryTest {
         raft.snapshotWritten(3_000_000);
         raft.snapshotRead(5_000_000);
         raft.readConfirmed(1_000_000);
+        raft.electionStarted();
         raft.leaderContactLost();
         raft.quorumContactLost();
         assertThat(json())
@@ -127,6 +132,7 @@ class TelemetryTest {
                 .contains("{\"Name\":\"consul.raft.fsm.lastRestoreDuration\",\"Value\":5,")
                 .contains("{\"Name\":\"consul.raft.verify_leader\",\"Count\":1,")
                 .contains("{\"Name\":\"consul.rpc.consistentRead\",\"Count\":1,\"Rate\":0.1,\"Sum\":1,")
+                .contains("{\"Name\":\"consul.raft.state.candidate\",\"Count\":1,")
                 .contains("{\"Name\":\"consul.raft.transition.heartbeat_timeout\",\"Count\":1,")
                 .contains("{\"Name\":\"consul.raft.transition.leader_lease_timeout\",\"Count\":1,");
     }
@@ -154,7 +160,8 @@ class TelemetryTest {
         assertThat(json())
                 .contains("{\"Name\":\"consul.raft.state.leader\",\"Count\":2,")
                 .contains("{\"Name\":\"consul.raft.state.follower\",\"Count\":1,")
-                .contains("{\"Name\":\"consul.raft.state.candidate\",\"Count\":1,");
+                .as("losing the leader is not an election")
+                .doesNotContain("candidate");
     }
 
     @Test
@@ -173,20 +180,66 @@ class TelemetryTest {
                 .contains("{\"Name\":\"consul.consul.cache.entries_count\",\"Value\":3,");
     }
 
-    /** Returns the same response to every call. */
-    private record FixedRouter(Object response) implements Router {
+    /** Serves the same response to every call. */
+    private record FixedRouter(Object response, CallObserver observer) implements Router {
         @Override
         @SuppressWarnings("unchecked") // each test passes a response of the right type
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            return response instanceof RuntimeException failure
-                    ? Reply.failed(failure)
-                    : Reply.of(new RpcResponse<>((R) response, null));
+            return observer.serve(
+                    method,
+                    request,
+                    () -> response instanceof RuntimeException failure
+                            ? Reply.failed(failure)
+                            : Reply.of(new RpcResponse<>((R) response, null)));
         }
+    }
+
+    private Router server(Object response) {
+        CallTelemetry calls = new CallTelemetry(metrics, "dc1", () -> true);
+        return new ObservedRouter(new FixedRouter(response, calls), () -> calls);
+    }
+
+    private static void write(Router server) {
+        server.call(KvMethods.APPLY, (KVSRequest) set("set").request(), Caller.SELF)
+                .whenDone(_ -> {});
+    }
+
+    @Test
+    void timesWritesExceptForAttemptsThatAreRetried() {
+        write(server(true));
+        write(server(new IllegalStateException("rejected")));
+        write(server(new TryAgainException("No cluster leader")));
+        assertThat(json())
+                .contains("{\"Name\":\"consul.kvs.apply\",\"Count\":2,")
+                .doesNotContain("rpc.query");
+    }
+
+    @Test
+    void timesEveryMethodOnlyWhileAFilterNamesTheMetric() {
+        Router server = server(true);
+        write(server);
+        metrics.filter(List.of("+consul.rpc"), true);
+        write(server);
+        metrics.filter(List.of("+consul.rpc.server.call"), true);
+        write(server);
+        metrics.filter(List.of(), true);
+        write(server);
+        assertThat(json())
+                .containsOnlyOnce("rpc.server.call")
+                .contains("{\"Name\":\"consul.rpc.server.call\",\"Count\":1,")
+                .contains(
+                        "\"method\":\"KVS.Apply\"",
+                        "\"errored\":\"false\"",
+                        "\"request_type\":\"write\"",
+                        "\"rpc_type\":\"net/rpc\"",
+                        "\"leader\":\"true\"",
+                        "\"target_datacenter\":\"dc1\"",
+                        "\"locality\":\"local\"");
     }
 
     private void call(Object response, ServiceSpecificRequest request) {
         List<Outcome<?>> outcomes = new ArrayList<>();
-        new MeteredRouter(new MeteredServer(new FixedRouter(response), metrics), metrics, "n")
+        new MeteredRouter(server(response), metrics, "n")
                 .call(CatalogMethods.SERVICE_NODES, request, Caller.SELF)
                 .whenDone(outcomes::add);
         assertThat(outcomes).hasSize(1);
