@@ -4,14 +4,30 @@
 groups:
   - name: praetor
     rules:
+      # 1 for a server and 0 for a client agent. An agent that is down reports nothing, so it keeps its last value for
+      # as long as it is a scrape target.
+      - record: praetor:agent_is_server
+        expr: >-
+          clamp_max(consul_raft_last_index, 1)
+          or (last_over_time(praetor:agent_is_server[1d]) and on (job, instance) up == 0)
+
       - alert: PraetorAgentDown
-        expr: up == 0 and on (job, instance) max_over_time(consul_runtime_alloc_bytes[1d])
+        expr: up == 0 and on (job, instance) praetor:agent_is_server
         for: 2m
         labels:
           severity: warning
         annotations:
           summary: "Prometheus cannot scrape {{ $labels.instance }}"
           description: Check the agent and its machine, and the token that Prometheus uses.
+
+      - alert: PraetorServersDown
+        expr: max by (job) (up and on (job, instance) praetor:agent_is_server == 1) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Prometheus cannot scrape any server of {{ $labels.job }}"
+          description: Check the servers and their network, and the token that Prometheus uses.
 
       - alert: PraetorNoLeader
         expr: max by (job) (consul_server_isLeader) == 0
@@ -73,7 +89,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The servers of {{ $labels.job }} reported a lost leader more than five times in an hour"
+          summary: "The servers of {{ $labels.job }} started more than five elections in an hour"
           description: Look for machine pauses and packet loss, or raise performance.raft_multiplier.
 
       - alert: PraetorSlowFollowers
@@ -121,13 +137,14 @@ groups:
           summary: "Garbage collection paused {{ $labels.instance }} for more than 300 ms"
           description: On a server, long pauses cause leader elections. Run "praetor doctor".
 
+      # Denied and invalid requests do not count.
       - alert: PraetorClientRpcFailing
         expr: rate(consul_client_rpc_failed[5m]) > 0
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "RPCs from {{ $labels.instance }} to the servers are failing"
+          summary: "RPCs from {{ $labels.instance }} keep finding no server or no leader"
           description: Run "praetor doctor" on that agent.
 
       - alert: PraetorRegistrationBlocked
