@@ -218,6 +218,7 @@ public final class ServerNode implements AutoCloseable {
                 quota,
                 () -> agentless.isNameReserved(raft.snapshot()));
         LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames, phase::runsTasks);
+        leaderTasks.add("flap_damping", _ -> damper.leaderTask());
         registrations = new Registrations(leaderTasks);
         modules.forEach(module -> module.register(registrations, context));
         registrations.requireDeclaredMethods();

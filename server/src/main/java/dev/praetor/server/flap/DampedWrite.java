@@ -15,6 +15,8 @@ import java.util.Map;
 
 /** Damps the reports of one command. They count only once the command has succeeded. Owned by that command. */
 final class DampedWrite {
+    private static final String HELD = ServicePolicy.FLAPPING + " turned critical 3 times within ";
+
     private final FlapTable table;
     private final StateSnapshot state;
     private final long term;
@@ -40,6 +42,11 @@ final class DampedWrite {
         return instance == null
                 ? Duration.ZERO
                 : FindPolicies.flapWindow(state, instance.service().service());
+    }
+
+    /** Returns whether a damper wrote this row, unlike a check whose own output starts with the same word. */
+    static boolean isHeldRow(HealthCheck row) {
+        return ServicePolicy.isHeld(row) && row.output().startsWith(HELD);
     }
 
     /** Returns the row to write for a report. A check's first status is not a change. */
@@ -77,7 +84,7 @@ final class DampedWrite {
     }
 
     private static String heldOutput(HealthCheck report, Duration window) {
-        return ServicePolicy.FLAPPING + " turned critical 3 times within " + GoDuration.format(window)
+        return HELD + GoDuration.format(window)
                 + ", and is held critical until it is stable."
                 + (report.output().isEmpty() ? "" : " Third failure: " + FlapTable.shorten(report.output()));
     }

@@ -14,29 +14,38 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.Applied;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.ListChecksInState;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.schema.Schema;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces {@link ServicePolicy#FLAP_WINDOW} on every command that the leader proposes. The log holds ordinary commands,
- * and holds exist only in the leader's memory. Agents do not repeat a report that was accepted, so the damper itself
- * writes the latest one when a hold ends. Thread-safe.
+ * and a hold's timer exists only in the leader's memory. Agents do not repeat a report that was accepted, so the damper
+ * itself writes the latest one when a hold ends. An election or a restore ends all holds, and the reports then come from
+ * {@link HeldReports}. Thread-safe.
  */
 public final class FlapDamper extends ForwardingConsensus {
     private static final Duration SWEEP_INTERVAL = Duration.ofMillis(500);
 
     /** Keeps the end of a mass failure from crowding out other writes. */
     private static final int MAX_EXPIRIES_PER_SWEEP = 1_024;
+
+    private static final HeldReports.Report UNKNOWN_REPORT =
+            new HeldReports.Report("critical", "The flap hold has ended; waiting for the next report");
 
     private final Schema schema;
     private final Clock clock;
@@ -45,6 +54,9 @@ public final class FlapDamper extends ForwardingConsensus {
     private final CheckQueue queue;
     private final FlapTable table = new FlapTable(HeapShare.HELD_REPORTS.bytes());
     private final AtomicBoolean sweepScheduled = new AtomicBoolean();
+
+    /** Whether the next sweep must look for holds from an earlier term or a snapshot. */
+    private final AtomicBoolean inheriting = new AtomicBoolean();
 
     /** @param executor ends holds, and starts the writes that had to wait */
     public FlapDamper(Consensus raft, Schema schema, Clock clock, Timers timers, Executor executor) {
@@ -61,6 +73,22 @@ public final class FlapDamper extends ForwardingConsensus {
         return table.countHeld();
     }
 
+    /** Returns the task that ends the holds which a new leader or a restore inherits. */
+    public LeaderTask leaderTask() {
+        return new LeaderTask() {
+            @Override
+            public void start(long term) {
+                inheriting.set(true);
+                scheduleSweep();
+            }
+
+            @Override
+            public void stop() {
+                inheriting.set(false);
+            }
+        };
+    }
+
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
         List<HealthCheck> reports = CheckReports.in(command);
@@ -74,10 +102,10 @@ public final class FlapDamper extends ForwardingConsensus {
                 .collect(Collectors.toSet());
         return damped.isEmpty()
                 ? super.apply(command, expectedTerm)
-                : queue.submit(damped, () -> applyDamped(command, expectedTerm));
+                : queue.submit(damped, () -> applyDamped(command, damped, expectedTerm));
     }
 
-    private Reply<Submission> applyDamped(Command command, long expectedTerm) {
+    private Reply<Submission> applyDamped(Command command, Set<CheckKey> checks, long expectedTerm) {
         Leadership leadership = leadership();
         if (!leadership.leading() || (expectedTerm != ANY_TERM && expectedTerm != leadership.term())) {
             return super.apply(command, expectedTerm);
@@ -89,13 +117,36 @@ public final class FlapDamper extends ForwardingConsensus {
         Reply<Submission> reply = write.holds() && !CheckReports.touchesKeys(damped)
                 ? applyIfChanging(damped, state, leadership.term())
                 : super.apply(damped, expectedTerm);
-        return reply.map(submission -> {
-            if (succeeded(submission)) {
-                write.commit(snapshot());
-                scheduleSweep();
+        return reply.then(submission -> {
+            if (!succeeded(submission)) {
+                return Reply.of(submission);
             }
-            return submission;
+            write.commit(snapshot());
+            scheduleSweep();
+            Reply<Boolean> stored = Reply.of(true);
+            for (CheckKey key : checks) {
+                Reply<Boolean> next = storeHeldReport(key, leadership.term());
+                stored = stored.then(earlier -> next.map(done -> earlier && done));
+            }
+            // The command itself has taken effect, so it must not be retried automatically.
+            return stored.map(
+                    done -> done ? submission : new Submission.Unknown("failed to store the status of a held check"));
         });
+    }
+
+    /** Makes a check's entry in {@link HeldReports} match the table, and returns whether that succeeded. */
+    private Reply<Boolean> storeHeldReport(CheckKey key, long term) {
+        StateSnapshot state = snapshot();
+        HealthCheck stored = key.find(state);
+        FlapTable.Entry entry = stored == null ? null : table.get(term, state, stored);
+        Command update = stored != null && entry != null && entry.state().held()
+                ? HeldReports.store(state, stored, entry.report())
+                : HeldReports.delete(state, key);
+        return applyIfPresent(update, term);
+    }
+
+    private Reply<Boolean> applyIfPresent(@Nullable Command command, long term) {
+        return command == null ? Reply.of(true) : super.apply(command, term).map(FlapDamper::succeeded);
     }
 
     /** Tries a command on a private copy of the state, and keeps it out of the log if it changes nothing. */
@@ -120,7 +171,7 @@ public final class FlapDamper extends ForwardingConsensus {
     }
 
     private void scheduleSweep() {
-        if (!table.keys().isEmpty() && sweepScheduled.compareAndSet(false, true)) {
+        if ((inheriting.get() || !table.keys().isEmpty()) && sweepScheduled.compareAndSet(false, true)) {
             timers.schedule(
                     SWEEP_INTERVAL,
                     () -> executor.execute(() -> {
@@ -138,6 +189,9 @@ public final class FlapDamper extends ForwardingConsensus {
             table.keys().forEach(table::remove);
             return;
         }
+        if (inheriting.getAndSet(false)) {
+            inheritHolds();
+        }
         table.keys().stream()
                 .filter(key -> isOver(key, leadership.term()) && queue.isIdle(key))
                 .limit(MAX_EXPIRIES_PER_SWEEP)
@@ -146,6 +200,17 @@ public final class FlapDamper extends ForwardingConsensus {
                         Tasks.failed("flap_damping", cause);
                     }
                 }));
+    }
+
+    private void inheritHolds() {
+        StateSnapshot state = snapshot();
+        HeldReports.keys(state).forEach(table::addVoid);
+        // Earlier releases stored no reports.
+        new ListChecksInState("critical", Map.of())
+                .run(state).value().stream()
+                        .filter(DampedWrite::isHeldRow)
+                        .map(CheckKey::of)
+                        .forEach(table::addVoid);
     }
 
     private boolean isOver(CheckKey key, long term) {
@@ -166,20 +231,29 @@ public final class FlapDamper extends ForwardingConsensus {
         }
         StateSnapshot state = snapshot();
         HealthCheck stored = key.find(state);
-        FlapTable.Entry entry = stored == null ? null : table.get(term, state, stored);
-        if (stored == null || entry == null || !entry.state().held()) {
-            table.remove(key);
-            return Reply.done();
+        return applyIfPresent(stored == null ? null : release(stored, state, term), term)
+                .then(released ->
+                        released ? applyIfPresent(HeldReports.delete(snapshot(), key), term) : Reply.of(false))
+                .then(done -> {
+                    if (done) {
+                        table.remove(key);
+                    }
+                    return Reply.done();
+                });
+    }
+
+    /** Returns the command that replaces a held row with its latest report, or null if the row is not held. */
+    private @Nullable Command release(HealthCheck stored, StateSnapshot state, long term) {
+        FlapTable.Entry entry = table.get(term, state, stored);
+        if (entry == null ? !DampedWrite.isHeldRow(stored) : !entry.state().held()) {
+            return null;
         }
-        HealthCheck latest = HealthCheckBuilder.from(stored)
-                .status(entry.status())
-                .output(entry.output())
-                .build();
-        return super.apply(CheckReports.compareAndSet(latest), term).then(submission -> {
-            if (succeeded(submission)) {
-                table.remove(key);
-            }
-            return Reply.done();
-        });
+        HeldReports.Report latest = entry != null
+                ? entry.report()
+                : Objects.requireNonNullElse(HeldReports.find(state, stored), UNKNOWN_REPORT);
+        return CheckReports.compareAndSet(HealthCheckBuilder.from(stored)
+                .status(latest.status())
+                .output(latest.output())
+                .build());
     }
 }

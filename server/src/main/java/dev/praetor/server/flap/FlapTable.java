@@ -15,6 +15,8 @@ final class FlapTable {
     /** The characters that are kept of a shortened status or output. */
     static final int SHORT_TEXT = 256;
 
+    private static final Entry VOID = new Entry(new Lifetime(0, 0, 0), FlapState.steady(false), "", "");
+
     private final Map<CheckKey, Entry> entries = new ConcurrentHashMap<>();
     private final long maxReportBytes;
     private long reportBytes;
@@ -31,6 +33,10 @@ final class FlapTable {
 
     /** The status and output are those of the latest report, and empty unless the check is held. */
     record Entry(Lifetime lifetime, FlapState state, String status, String output) {
+        HeldReports.Report report() {
+            return new HeldReports.Report(status, output);
+        }
+
         private long reportBytes() {
             return 2L * (status.length() + output.length());
         }
@@ -66,6 +72,11 @@ final class FlapTable {
         }
         reportBytes += entry.reportBytes();
         entries.put(key, entry);
+    }
+
+    /** Adds a void entry unless the check has one, so that the next sweep visits the check. */
+    synchronized void addVoid(CheckKey key) {
+        entries.putIfAbsent(key, VOID);
     }
 
     synchronized void remove(CheckKey key) {

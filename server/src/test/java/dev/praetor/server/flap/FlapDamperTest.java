@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FlapDamperTest {
     private static final int WINDOW_SECONDS = 10;
@@ -155,10 +156,13 @@ class FlapDamperTest {
     }
 
     @Test
-    void heldReportsWriteNothingUnlessTheDefinitionChanges() {
+    void heldReportsWriteOnlyChangesOfStatusOrDefinition() {
         flap(3);
+        HealthCheck row = stored();
+        flap(3);
+        report("warning", "first");
+        assertThat(stored()).isEqualTo(row);
         long index = state().index();
-        flap(3);
         assertThat(transact("set", check("warning", "slow")).results())
                 .extracting(TxnResult::check)
                 .containsExactly(stored());
@@ -173,6 +177,7 @@ class FlapDamperTest {
         assertThat(stored())
                 .extracting(HealthCheck::status, HealthCheck::output, HealthCheck::notes)
                 .containsExactly(PASSING, "latest", "edited");
+        assertThat(HeldReports.keys(state())).isEmpty();
     }
 
     @Test
@@ -232,6 +237,7 @@ class FlapDamperTest {
         server.call(CatalogMethods.DEREGISTER, removal);
         server.advance(WINDOW);
         assertThat(CatalogReads.check(state(), "n", "c")).isNull();
+        assertThat(HeldReports.keys(state())).isEmpty();
         assertThat(first.node.flappingChecks()).isZero();
     }
 
@@ -250,6 +256,52 @@ class FlapDamperTest {
         server.advance(WINDOW);
         assertThat(stored().output()).isEqualTo("synced");
         assertThat(first.node.flappingChecks()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"election, passing", "election, warning", "election, critical", "restore, passing"})
+    void anInheritedHoldEndsWithTheAcknowledgedStatus(String event, String status) {
+        flap(3);
+        report(CRITICAL, "last");
+        report(status, "last");
+        // Writing the row back with other notes changes its index.
+        transact("set", HealthCheckBuilder.from(stored()).notes("edited"));
+        assertHeld();
+
+        if (event.equals("election")) {
+            first.close();
+        } else {
+            TestRestores.restoreCurrentState(first);
+        }
+        server.advance(TestCluster.ELECTION.multipliedBy(2));
+
+        assertThat(stored())
+                .extracting(HealthCheck::status, HealthCheck::output, HealthCheck::notes)
+                .containsExactly(status, "last", "edited");
+        assertThat(HeldReports.keys(state())).isEmpty();
+    }
+
+    @Test
+    void aHoldOfAnEarlierReleaseEndsAsCritical() {
+        flap(3);
+        HealthCheck held = stored();
+        setPolicy(Map.of());
+        // Such a leader rewrites the row, and leaves the stored report as it is.
+        transact(
+                "set",
+                HealthCheckBuilder.from(held).notes("edited"),
+                check(CRITICAL, "Flapping: own words").checkId("other"));
+
+        first.close();
+        server.advance(TestCluster.ELECTION.multipliedBy(2));
+
+        assertThat(stored())
+                .extracting(HealthCheck::status, HealthCheck::output)
+                .containsExactly(CRITICAL, "The flap hold has ended; waiting for the next report");
+        assertThat(CatalogReads.check(state(), "n", "other"))
+                .extracting(HealthCheck::output)
+                .isEqualTo("Flapping: own words");
+        assertThat(HeldReports.keys(state())).isEmpty();
     }
 
     @Test
