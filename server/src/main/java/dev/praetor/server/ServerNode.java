@@ -112,6 +112,7 @@ public final class ServerNode implements AutoCloseable {
     private final HistoryModule history;
     private final ProbeModule probes;
     private final OperatorModule operator = new OperatorModule();
+    private final JoinModule join = new JoinModule();
     private final CleanupModule cleanup = new CleanupModule();
     private final BackupModule backups = new BackupModule();
     private final PeeringModule peering = new PeeringModule();
@@ -276,7 +277,7 @@ public final class ServerNode implements AutoCloseable {
                 history,
                 new IntentionModule(),
                 new InternalModule(),
-                new JoinModule(),
+                join,
                 new KeyringModule(),
                 migrationEndpoints,
                 peering,
@@ -455,6 +456,10 @@ public final class ServerNode implements AutoCloseable {
 
     public MigrationEndpoints migrationEndpoints() {
         return migrationEndpoints;
+    }
+
+    public JoinModule join() {
+        return join;
     }
 
     public CleanupModule cleanup() {

@@ -14,6 +14,7 @@ import dev.praetor.agent.config.ServerConfig;
 import dev.praetor.agent.config.SnapshotAgentConfig;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.agent.join.FirstStart;
 import dev.praetor.agent.limit.LimitedCalls;
 import dev.praetor.agent.limit.LimitedMethod;
 import dev.praetor.agent.limit.LimitedRouter;
@@ -46,6 +47,7 @@ import dev.praetor.protocol.settings.Enrollment;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.server.ServerNode;
+import dev.praetor.server.endpoint.join.LocalEnrollment;
 import dev.praetor.server.route.MsgpackRouter;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.connect.ListCaRoots;
@@ -87,6 +89,7 @@ record ServerCore(
         Enrollment enrollment = enrollmentEnabled
                 ? new ServerEnrollment(config, agent.tls, gossip.pools().lan(), agent.host.time(), agent.blocking)
                 : Enrollment.NONE;
+        LocalEnrollment enrolled = FirstStart.enrollment(agent::current);
         GatewayFederation federation = gossip.federation();
         ServerNetwork network = agent.host.environment().hasServerPorts()
                 ? new ServerNetwork(
@@ -159,6 +162,9 @@ record ServerCore(
                 node, network, router, limiter, new PeerPort(node, limited, agent.clock, agent.timers), migration);
         node.peering().attach(config.settings().get(MeshKeys.PEERING_ENABLED), LeaderStreams::new);
         node.cleanup().configure(CleanupConfig.of(config.settings()));
+        if (enrolled != null) {
+            node.join().enable(enrolled);
+        }
         node.consensus().onLeadership(new LeadershipTelemetry(metrics));
         if (config.node().devMode()) {
             // An in-memory log is never shared with another process.

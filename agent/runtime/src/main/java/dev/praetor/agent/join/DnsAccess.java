@@ -9,6 +9,8 @@ import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.Caller;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +41,9 @@ record DnsAccess(EnrolledAgent agent, MembershipFiles files, GossipPools gossip)
     }
 
     private static boolean hasPolicy(ACLToken token) {
-        return DnsPolicyLinker.links(token).anyMatch(link -> link.name().equalsIgnoreCase(DnsPolicy.NAME));
+        return Stream.ofNullable(token.policies())
+                .flatMap(List::stream)
+                .anyMatch(link -> link.name().equalsIgnoreCase(DnsPolicy.NAME));
     }
 
     private @Nullable ACLToken readToken(boolean allowStale) throws InterruptedException {

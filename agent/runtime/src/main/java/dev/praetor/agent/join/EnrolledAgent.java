@@ -52,7 +52,8 @@ public record EnrolledAgent(
         jobs.add(blocking.submit(() -> rotations.repeat("failed to follow the cluster CA rotation")));
         if (config.get().node().server()) {
             jobs.add(blocking.submit(() -> new RevocationCheck(this).repeat("failed to check for removed nodes")));
-            jobs.add(blocking.submit(() -> new ClusterCaManager(this, files).repeat("failed to store the cluster CA")));
+            jobs.add(blocking.submit(() -> new ClusterCaSnapshot(this).repeat("failed to store the cluster CA")));
+            jobs.add(blocking.submit(() -> new FirstStartCleanup(this, files).repeat("failed to delete the seed")));
         }
         return () -> jobs.forEach(job -> job.cancel(true));
     }

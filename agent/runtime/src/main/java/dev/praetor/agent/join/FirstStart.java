@@ -1,11 +1,14 @@
 package dev.praetor.agent.join;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.server.endpoint.join.LocalEnrollment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,22 @@ import org.jspecify.annotations.Nullable;
 public final class FirstStart {
 
     private FirstStart() {}
+
+    /** Returns the inputs of a server's leader tasks, or null if the server was set up manually. */
+    public static @Nullable LocalEnrollment enrollment(Supplier<RuntimeConfig> config) {
+        CredentialFiles files = CredentialFiles.of(config.get());
+        if (files == null) {
+            return null;
+        }
+        try {
+            return new LocalEnrollment(
+                    files.hasSeed() ? files.readSeed() : null,
+                    Files.exists(new MembershipFiles(files.directory()).dnsRequest()),
+                    stored -> config.get().settings().getOrDefault(EnrollmentKeys.CERT_TTL, stored));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Returns the settings as a JSON configuration file, or null if this agent has no cluster to create. */
     public static byte @Nullable [] settings(RuntimeConfig config) throws StartException {

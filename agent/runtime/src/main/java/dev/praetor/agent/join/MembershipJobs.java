@@ -33,7 +33,7 @@ public final class MembershipJobs {
             return;
         }
         if (agent.config().get().node().server()) {
-            run(new DnsPolicyLinker(agent, files), "failed to enable DNS for enrolled agents", blocking);
+
             run(new KeyRotationSnapshot(agent, gossip.pools().lan()), "failed to take a Raft snapshot", blocking);
         }
         MembershipRecorder started = new MembershipRecorder(agent, files, gossip);
