@@ -151,6 +151,14 @@ final class AgentlessApiTest {
     }
 
     @Test
+    void aCheckIdOfAnotherInstanceIsAConflict() {
+        String check = "'Check':{'CheckID':'shared','TTL':'1h'}}";
+        owned(put(leader, REGISTER, "{'Name':'first'," + check));
+        assertThat(body(409, put(follower, REGISTER, "{'Name':'second'," + check)))
+                .startsWith("Conflict: CheckID 'shared' belongs to instance 'first'");
+    }
+
+    @Test
     void hashFromOneServerBlocksOnAnother() {
         owned(put(leader, REGISTER, "{'Name':'moving','Address':'127.0.0.2'}"));
         String hash = leader.get("/v1/agent/service/moving")
@@ -172,6 +180,7 @@ final class AgentlessApiTest {
         service | 'Check':{'Args':['true'],'DockerContainerID':'c','Interval':'1s'} | DockerContainerID
         service | 'Check':{'AliasService':'web'} | AliasService
         service | 'Check':{'CheckID':'serfHealth','TTL':'1h'} | CheckID
+        service | 'SocketPath':'/run/bad.sock' | SocketPath
         service | 'Kind':'mesh-gateway','Port':1 | Kind
         service | 'Port':1,'Connect':{'SidecarService':{}} | SidecarService
         check | 'TTL':'1h' | ServiceID

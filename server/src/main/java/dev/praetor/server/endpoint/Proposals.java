@@ -71,6 +71,7 @@ public final class Proposals {
         StateSnapshot checked = state();
         check.accept(checked);
         if (StoredPermissions.coverWholeCatalog(caller)
+                && !SharedNodeRules.govern(command.request())
                 && !StoredPermissions.dependsOnStoredCode(caller, command.request())) {
             return by(caller).propose(command, "");
         }

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 
 /**
  * Routes a forwarded read again when another server becomes the leader. A frozen or partitioned leader keeps its
- * connections open, so the read would otherwise wait for a timeout. Never use it for writes, which the former leader may
- * have committed. Thread-safe.
+ * connections open, so the read would otherwise wait for a timeout. Never use it to send a write again, because the former
+ * leader may have committed it. Thread-safe.
  */
 public final class ForwardedReads {
 

@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
@@ -155,6 +156,13 @@ public final class LeaderHold {
 
     synchronized void forget(HeldCall<?> call) {
         parked.remove(call);
+    }
+
+    /** Returns a reply that fails after a delay. */
+    <T> Reply<T> failAfter(Duration delay, RpcException error) {
+        PendingReply<T> reply = new PendingReply<>();
+        timers.schedule(delay, () -> executor.execute(() -> reply.fail(error)));
+        return reply;
     }
 
     Timers.Timeout atDeadline(Runnable task) {

@@ -5,6 +5,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -16,6 +17,7 @@ import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.phase.PhaseGate;
+import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * decides. Thread-safe.
  */
 public final class ServerRouter implements Router {
+
+    /** How long a former leader has to pass on a heartbeat that it received. */
+    private static final Duration HEARTBEAT_GRACE = Duration.ofSeconds(1);
 
     private final Services services;
     private final Placement placement;
@@ -128,6 +133,21 @@ public final class ServerRouter implements Router {
         QueryOptions options = method.routing().optionsOf(request);
         Supplier<Reply<RpcResponse<R>>> send =
                 () -> leaderClient.call(method, request, options != null, times.of(options), caller);
+        if (method.equals(AgentlessMethods.UPDATE)) {
+            return reads.forward(send, this::abandonHeartbeat);
+        }
         return options == null ? send.get() : reads.forward(send, () -> call(method, request, caller));
+    }
+
+    /**
+     * A client sends its next heartbeat only after a response, so a frozen leader must not hold one for longer than its
+     * TTL. It is not sent again, because the former leader's copy could then overwrite a later, acknowledged status.
+     */
+    private <T> Reply<T> abandonHeartbeat() {
+        return placement
+                .hold()
+                .failAfter(
+                        HEARTBEAT_GRACE,
+                        new RpcException("The leader changed before it responded to the heartbeat; send it again"));
     }
 }

@@ -46,6 +46,7 @@ public final class StatusMapping {
     private static int status(ErrorCode code) {
         return switch (code) {
             case QUERY_NOT_FOUND -> 404;
+            case CONFLICT -> 409;
             case RATE_LIMITED, TOO_MANY_CHECKS -> 429;
             case FEATURE_UNAVAILABLE -> 501;
             case LEADER_RATE_LIMITED, INDEX_NOT_APPLIED -> 503;

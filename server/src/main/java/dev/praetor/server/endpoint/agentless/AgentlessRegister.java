@@ -23,6 +23,7 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.SharedNodeRules;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.catalog.CatalogRegister;
 import dev.praetor.server.endpoint.catalog.ServiceRules;
@@ -117,7 +118,7 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
                 .count();
     }
 
-    /** Requires write permission on the service, and on the instance and checks that it replaces. */
+    /** Requires write permission on the service, and on the instance and checks that it replaces. Takes no check from another instance. */
     private static void authorize(Permissions permissions, ClusterRegistration command, StateSnapshot state) {
         StoredPermissions stored = new StoredPermissions(permissions, state);
         if (command.service() != null) {
@@ -126,9 +127,11 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
         }
         OwnedPermissions.requireInstance(permissions, state, command.serviceId());
         for (OwnedCheck owned : command.checksOrEmpty()) {
-            // Another service's check must not block maintenance by taking its ID.
+            // In version 0.4.0, another instance could take the maintenance check's ID. That must not block
+            // maintenance.
             if (!owned.definition().isEmpty()) {
                 OwnedPermissions.requireCheck(permissions, state, owned.check().checkId());
+                SharedNodeRules.requireOwnCheckId(state, owned.check().checkId(), command.serviceId());
             }
         }
     }

@@ -17,7 +17,9 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.SharedNodeRules;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
+import dev.praetor.state.table.StateReader;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.modules.MessageType;
@@ -44,10 +46,14 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
         if (Agentless.isNode(prepared.node())) {
             requireAllowedOnAgentless(prepared);
         }
-        Reply<Submission.Applied> written = proposals.proposeToCatalog(
-                GatedFields.command(MessageType.REGISTER, prepared),
-                permissions,
-                state -> CatalogPermissions.require(permissions, prepared, state));
+        boolean shared = Agentless.isNode(prepared.node()) && agentlessReserved.getAsBoolean();
+        Reply<Submission.Applied> written =
+                proposals.proposeToCatalog(GatedFields.command(MessageType.REGISTER, prepared), permissions, state -> {
+                    CatalogPermissions.require(permissions, prepared, state);
+                    if (shared) {
+                        requireSharedNodeRules(prepared, state);
+                    }
+                });
         return virtualIps
                 .after(written, VirtualIpActivation.usesMesh(prepared.service()))
                 .map(applied -> RpcResponse.written(Nothing.INSTANCE, applied.index()));
@@ -59,6 +65,14 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
         NodeRules.requireNameAllowed(request.node(), request.id(), address, agentlessReserved);
         CatalogLimits.requestChecks(request)
                 .forEach(check -> NodeRules.requireCheckAllowed(request.node(), check.checkId(), agentlessReserved));
+    }
+
+    private static void requireSharedNodeRules(RegisterRequest request, StateReader state) {
+        if (request.service() != null) {
+            SharedNodeRules.requireAddress(request.service());
+        }
+        CatalogLimits.requestChecks(request)
+                .forEach(check -> SharedNodeRules.requireOwnCheckId(state, check.checkId(), check.serviceId()));
     }
 
     /**

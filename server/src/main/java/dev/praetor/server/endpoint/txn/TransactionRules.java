@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.txn;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.Node;
@@ -19,6 +20,7 @@ import dev.praetor.model.txn.TxnSessionOp;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.LockDelays;
+import dev.praetor.server.endpoint.SharedNodeRules;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.catalog.CatalogRegister;
 import dev.praetor.server.endpoint.catalog.NodeRules;
@@ -80,12 +82,12 @@ final class TransactionRules {
         List<TxnOp> prepared = new ArrayList<>(operations.size());
         List<TxnError> errors = new ArrayList<>(0);
         DryRun dryRun = new DryRun(state);
-        boolean restricted = !StoredPermissions.coverWholeCatalog(permissions);
+        boolean readsState = !StoredPermissions.coverWholeCatalog(permissions) || SharedNodeRules.govern(operations);
         for (int index = 0; index < operations.size(); index++) {
             try {
                 TxnOp operation = prepare(operations.get(index), new StoredPermissions(permissions, dryRun.state()));
                 prepared.add(operation);
-                if (restricted) {
+                if (readsState) {
                     dryRun.assume(operation);
                 }
             } catch (RpcException error) {
@@ -146,7 +148,7 @@ final class TransactionRules {
         stored.requireNodeWrite(node.node(), SETTING_VERBS.contains(operation.verb()) ? node.id() : "");
     }
 
-    private static TxnServiceOp prepare(TxnServiceOp operation, StoredPermissions stored) {
+    private TxnServiceOp prepare(TxnServiceOp operation, StoredPermissions stored) {
         requireKnown(CATALOG_VERBS, operation.verb(), "service");
         if (operation.verb().equals(GET)) {
             return operation;
@@ -157,6 +159,9 @@ final class TransactionRules {
         stored.requireInstance(operation.node(), service.id());
         if (SETTING_VERBS.contains(operation.verb())) {
             stored.requireProxyCode(service, null);
+            if (isShared(operation.node())) {
+                SharedNodeRules.requireAddress(service);
+            }
         }
         return new TxnServiceOp(operation.verb(), operation.node(), service);
     }
@@ -183,7 +188,14 @@ final class TransactionRules {
             }
         }
         stored.requireCheck(check.node(), check.checkId());
+        if (SETTING_VERBS.contains(operation.verb()) && isShared(check.node())) {
+            SharedNodeRules.requireOwnCheckId(stored.state(), check.checkId(), check.serviceId());
+        }
         return new TxnCheckOp(operation.verb(), check);
+    }
+
+    private boolean isShared(String node) {
+        return Agentless.isNode(node) && agentlessReserved.getAsBoolean();
     }
 
     /** A check joins the instance that has its service ID, whatever service name it gives. */

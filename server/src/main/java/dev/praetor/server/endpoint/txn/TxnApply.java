@@ -11,6 +11,7 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.SharedNodeRules;
 import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.state.command.Command;
@@ -38,7 +39,7 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
         TransactionRules.Prepared prepared = rules.prepare(request.ops(), permissions, proposals.state());
         TxnRequest command = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
         boolean dependsOnCatalog = prepared.errors().isEmpty()
-                && !StoredPermissions.coverWholeCatalog(permissions)
+                && (!StoredPermissions.coverWholeCatalog(permissions) || SharedNodeRules.govern(prepared.operations()))
                 && prepared.operations().stream().anyMatch(operation -> operation.kv() == null);
         Reply<RpcResponse<TxnResponse>> written = dependsOnCatalog
                 ? proposals.holding(

@@ -21,6 +21,7 @@ import dev.praetor.model.explain.ListingExplanation;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.AgentlessMethods;
@@ -385,7 +386,6 @@ class OwnedRegistrationsTest {
         Agentless.Register | {'Service':{'Service':'web'},'ReplaceChecks':true}
         Catalog.Deregister | {'Node':'AGENTLESS'}
         Catalog.Deregister | {'Node':'agentless','CheckID':'Web:0'}
-        Catalog.Register | {'Node':'agentless','SkipNodeUpdate':true,'Check':{'CheckID':'web:0'}}
         Catalog.Remove | {'Node':'agentless','ServiceID':'web'}
         Txn.Apply | {'Ops':[{'Service':{'Verb':'delete','Node':'agentless','Service':{'Service':'web'}}}]}
         """)
@@ -396,6 +396,63 @@ class OwnedRegistrationsTest {
                 .isFalse();
         assertThat(CheckDefinitions.all(state())).isEmpty();
         assertThat(leader.node.agentless().tracker().size()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        Agentless.Register | {'Service':{'Service':'new'},'Checks':[{'Check':{'CheckID':'WEB:0'},'Definition':DEFINITION}]} | instance 'web'
+        Agentless.Register | {'ServiceID':'api','Checks':[{'Check':{'CheckID':'web:0'},'Definition':DEFINITION}]} | instance 'web'
+        Agentless.Register | {'ServiceID':'api','Checks':[{'Check':{'CheckID':'_service_maintenance:web'},'Definition':DEFINITION}]} | maintenance
+        Catalog.Register | {'Node':'agentless','SkipNodeUpdate':true,'Check':{'CheckID':'web:0'}} | instance 'web'
+        Catalog.Register | {'Node':'Agentless','SkipNodeUpdate':true,'Check':{'Name':'web:0','ServiceID':'api'}} | instance 'web'
+        Catalog.Register | {'Node':'agentless','SkipNodeUpdate':true,'Service':{'Service':'new'}} | needs an Address
+        Txn.Apply | {'Ops':[{'Check':{'Verb':'set','Check':{'Node':'agentless','CheckID':'web:0','ServiceID':'api'}}}]} | instance 'web'
+        Txn.Apply | {'Ops':[{'Service':{'Verb':'set','Node':'agentless','Service':{'Service':'new'}}}]} | needs an Address
+        """)
+    void noRouteTakesAnotherInstancesCheckOrPublishesTheNodesAddress(String method, String request, String error) {
+        register("web", TTL);
+        register("api", TTL);
+        HealthCheck before = row();
+
+        TestServer.Call<?> call = send(
+                Objects.requireNonNull(AllMethods.find(method)),
+                request.replace("DEFINITION", "'{\\'TTL\\':\\'1h\\'}'"));
+
+        assertThat(call.failed() ? call.error() : String.valueOf(call.value())).contains(error.replace('\'', '"'));
+        assertThat(row()).isEqualTo(before);
+        assertThat(instances()).containsExactly("api", "web");
+    }
+
+    @Test
+    void onlyOneOfTwoRacingRegistrationsGetsACheckId() {
+        register("api");
+        ClusterRegistration first = registration("web", TTL);
+        ClusterRegistration second =
+                new ClusterRegistration("", "api", null, first.checks(), false, TestServer.NO_TOKEN);
+        cluster.delay(0);
+        TestServer.Call<Boolean> winner = follower.start(AgentlessMethods.REGISTER, first);
+        TestServer.Call<Boolean> loser = follower.start(AgentlessMethods.REGISTER, second);
+        TestServer.Call<TxnResponse> transaction = send(
+                TxnMethods.APPLY,
+                "{'Ops':[{'Check':{'Verb':'set','Check':{'Node':'agentless','CheckID':'web:0','ServiceID':'api'}}}]}");
+        cluster.resume(0);
+
+        assertThat(winner.value()).isTrue();
+        assertThat(ErrorCode.parse(loser.error())).isEqualTo(ErrorCode.CONFLICT);
+        assertThat(transaction.value().errors()).hasSize(1);
+        assertThat(row().serviceId()).isEqualTo("web");
+    }
+
+    @Test
+    void frozenLeaderDoesNotHoldAHeartbeatAfterAnElection() {
+        register("web", TTL);
+        cluster.freeze(0);
+        TestServer.Call<Boolean> held = send(AgentlessMethods.UPDATE, "{'CheckID':'web:0','Status':'passing'}");
+        cluster.consensus.isolate(List.of(TestCluster.id(0)));
+        seconds(4);
+
+        assertThat(held.error()).contains("The leader changed");
+        assertThat(beat("passing", "")).isTrue();
     }
 
     @Test

@@ -110,10 +110,10 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
                 .otherwise(cause -> Reply.failed(asAgentError(cause)));
     }
 
-    /** The errors that an agent also returns read the same on every server. */
+    /** Errors about the request itself read the same on every server. */
     private static Throwable asAgentError(Throwable cause) {
         ErrorCode code = ErrorCode.of(cause);
-        return code.isDenial() || code == ErrorCode.CHECK_WITHOUT_TTL
+        return code.isDenial() || code == ErrorCode.CHECK_WITHOUT_TTL || code == ErrorCode.CONFLICT
                 ? new RpcException(code, ErrorMessages.original(cause))
                 : cause;
     }

@@ -6,6 +6,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.local.Conversions;
 import dev.praetor.agent.local.Maintenance;
 import dev.praetor.agent.local.Origin;
+import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.check.CheckDefinition;
 import dev.praetor.check.CheckType;
@@ -18,31 +19,38 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.request.WriteRequest;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Converts valid definitions to cluster-owned registrations. Throws a 400 for those that need an agent. Pure. */
 final class ClusterRegistrations {
 
     private ClusterRegistrations() {}
 
-    /** @param callerAddress replaces an empty address */
+    /**
+     * @param caller the source of the request; null for a Unix socket
+     * @param serverAddress the address that this server advertises
+     */
     static ClusterRegistration ofService(
-            ServiceDefinition definition, String callerAddress, boolean replaceChecks, WriteRequest token) {
+            ServiceDefinition definition,
+            @Nullable InetAddress caller,
+            String serverAddress,
+            boolean replaceChecks,
+            WriteRequest token) {
         if (!definition.kind().isEmpty()) {
             throw new HttpError(400, Agentless.kindError(definition.kind()));
         }
         if (definition.sidecar() != null) {
             throw new HttpError(400, "A sidecar proxy (Connect.SidecarService) needs a local agent");
         }
-        boolean addressed =
-                !definition.address().isEmpty() || !definition.socketPath().isEmpty();
-        NodeService service = Conversions.service(
-                addressed
-                        ? definition
-                        : ServiceDefinitionBuilder.from(definition)
-                                .address(callerAddress)
-                                .build());
+        if (!definition.socketPath().isEmpty()) {
+            throw new HttpError(400, "A service on a Unix socket (SocketPath) needs a local agent");
+        }
+        NodeService service = Conversions.service(ServiceDefinitionBuilder.from(definition)
+                .address(address(definition.address(), caller, serverAddress))
+                .build());
         List<CheckType> types = definition.allChecks();
         List<OwnedCheck> checks = new ArrayList<>();
         String tooLarge = Agentless.sizeViolation(service, types.size());
@@ -54,6 +62,40 @@ final class ClusterRegistrations {
             checks.add(owned(row, type));
         }
         return new ClusterRegistration("", service.id(), service, checks, replaceChecks, token);
+    }
+
+    /**
+     * Returns the address to publish, which defaults to the caller's. An address that means "this machine" is rejected,
+     * unless the server advertises loopback itself and so serves only one machine.
+     *
+     * <p>Keeping such a registration local instead would be unsafe. The caller may be a load balancer on this machine,
+     * whose clients would lose their heartbeats and could run checks outside {@code check_cidrs}.
+     */
+    private static String address(String defined, @Nullable InetAddress caller, String serverAddress) {
+        String source = caller == null || caller.isAnyLocalAddress() ? "" : GoAddress.text(caller);
+        String address = defined.isEmpty() ? source : defined;
+        if (isLoopback(serverAddress)) {
+            return address.isEmpty() ? serverAddress : address;
+        }
+        if (address.isEmpty() || isLoopback(address)) {
+            String problem = defined.isEmpty()
+                    ? "Address is empty and the request comes from the server's own machine"
+                    : "Address " + GoQuote.quote(defined) + " is a loopback address";
+            throw new HttpError(
+                    400,
+                    problem
+                            + ". With agentless.agent_api, set an Address that other machines can reach (this server's"
+                            + " is "
+                            + serverAddress
+                            + ") and an ID that is unique in the datacenter, or define the service in the"
+                            + " server's config files");
+        }
+        return address;
+    }
+
+    private static boolean isLoopback(String host) {
+        InetAddress literal = GoAddress.parse(host);
+        return literal == null ? host.equalsIgnoreCase("localhost") : literal.isLoopbackAddress();
     }
 
     static ClusterRegistration ofCheck(CheckDefinition definition, WriteRequest token) {

@@ -11,12 +11,10 @@ import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.ServiceRules;
 import dev.praetor.agent.local.Sidecars;
-import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
-import java.net.InetAddress;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,15 +40,13 @@ public final class ServiceRegister implements Handler {
                 token -> {
                     rejectIfViolated(ServiceRules.violation(definition));
                     return ClusterRegistrations.ofService(
-                            definition, callerAddress(request), replacesChecks(request), token);
+                            definition,
+                            request.remoteAddress().getAddress(),
+                            api.node().address(),
+                            replacesChecks(request),
+                            token);
                 },
                 permissions -> registerLocally(request, definition, permissions));
-    }
-
-    /** A client of a Unix socket runs on this machine. */
-    private String callerAddress(Request request) {
-        InetAddress address = request.remoteAddress().getAddress();
-        return address == null || address.isAnyLocalAddress() ? api.node().address() : GoAddress.text(address);
     }
 
     private Reply<Response> registerLocally(Request request, ServiceDefinition definition, Permissions permissions) {
