@@ -14,6 +14,16 @@ public final class GoQuote {
         return quoted.append('"').toString();
     }
 
+    /** Like {@link #quote(String)}, but also escapes everything outside ASCII, so that an HTTP header can hold it. */
+    public static String quoteAscii(String text) {
+        StringBuilder ascii = new StringBuilder();
+        quote(text)
+                .chars()
+                .forEach(character -> ascii.append(
+                        character <= '~' ? Character.toString(character) : "\\u%04x".formatted(character)));
+        return ascii.toString();
+    }
+
     /** Quotes like {@code strconv.Quote}. Bytes that are not valid UTF-8 become escapes such as {@code \xff}. */
     public static String quote(byte[] bytes) {
         StringBuilder quoted = new StringBuilder(bytes.length + 2).append('"');

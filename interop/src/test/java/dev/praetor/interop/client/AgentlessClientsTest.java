@@ -152,7 +152,10 @@ final class AgentlessClientsTest {
                       timeout client 11m
                       timeout server 11m
                       option redispatch 1
-                      default-server check ssl ca-file %s
+                      option httpchk GET /v1/status/leader
+                      http-check expect rstring :[0-9]+
+                      timeout check 2s
+                      default-server check inter 1s fall 3 rise 1 on-marked-down shutdown-sessions ssl ca-file %s
                     """.formatted(balancerPort, cluster.file(EnrolledCluster.FIRST, "ca.pem")));
         for (String server : SERVERS) {
             config.append("  server %s 127.0.0.1:%d\n".formatted(server, cluster.httpsPort(server)));

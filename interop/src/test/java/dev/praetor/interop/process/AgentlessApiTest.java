@@ -159,6 +159,15 @@ final class AgentlessApiTest {
     }
 
     @Test
+    void warnsAboutAMistypedPolicy() {
+        String entry = "{'Kind':'service-defaults','Name':'typo','Meta':{'praetor_flap_window':'2m'}}";
+        assertThat(put(follower, "/v1/config", entry).headers().allValues("X-Praetor-Warning"))
+                .singleElement()
+                .asString()
+                .startsWith("Meta key \"praetor_flap_window\" has no effect");
+    }
+
+    @Test
     void hashFromOneServerBlocksOnAnother() {
         owned(put(leader, REGISTER, "{'Name':'moving','Address':'127.0.0.2'}"));
         String hash = leader.get("/v1/agent/service/moving")

@@ -10,9 +10,9 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.join.JoinErrors;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.state.table.StateReader;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.table.Names;
+import dev.praetor.state.table.StateReader;
 import java.util.List;
 
 /**

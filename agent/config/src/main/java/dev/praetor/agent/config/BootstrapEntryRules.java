@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.text.RepeatedKey;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.config.EntryDocument;
+import dev.praetor.model.config.batch.MetaWarnings;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.rule.EntryException;
@@ -22,7 +23,7 @@ final class BootstrapEntryRules {
 
     private BootstrapEntryRules() {}
 
-    /** @param warnings receives a line for each entry that has the kind and name of an earlier one */
+    /** @param warnings receives a line for each entry that has the kind and name of an earlier one, or a mistyped policy */
     static List<ConfigEntry> read(List<Map<String, Object>> documents, List<String> warnings) throws ConfigException {
         List<ConfigEntry> entries = new ArrayList<>();
         Map<List<String>, Integer> positions = new HashMap<>();
@@ -41,6 +42,9 @@ final class BootstrapEntryRules {
                     positions.putIfAbsent(List.of(entry.kind(), entry.name().toLowerCase(Locale.ROOT)), position);
             if (first == null) {
                 entries.add(entry);
+                for (String warning : MetaWarnings.of(entry)) {
+                    warnings.add(KEY + "[" + position + "]: " + warning);
+                }
             } else {
                 warnings.add(KEY + "[" + position + "] is ignored: " + KEY + "[" + first + "] already defines "
                         + entry.kind() + " " + GoQuote.quote(entry.name()));

@@ -10,10 +10,12 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.config.AnyEntryCodec;
 import dev.praetor.model.config.batch.HttpRouteWarnings;
+import dev.praetor.model.config.batch.MetaWarnings;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** {@code config write}: creates or replaces a config entry. */
 public final class ConfigWriteCommand implements Command {
@@ -74,7 +76,8 @@ public final class ConfigWriteCommand implements Command {
             return terminal.fail("Error writing config entry " + name + ": " + e.getMessage());
         }
         terminal.out().println("Config entry written: " + name);
-        HttpRouteWarnings.of(entry).forEach(warning -> terminal.error().println("Warning: " + warning));
+        Stream.concat(HttpRouteWarnings.of(entry).stream(), MetaWarnings.of(entry).stream())
+                .forEach(warning -> terminal.error().println("Warning: " + warning));
         return 0;
     }
 

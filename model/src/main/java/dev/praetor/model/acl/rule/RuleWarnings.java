@@ -51,11 +51,6 @@ final class RuleWarnings {
 
     private static String quoted(String name) {
         String shortened = name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) + "..." : name;
-        StringBuilder ascii = new StringBuilder();
-        GoQuote.quote(shortened)
-                .chars()
-                .forEach(character -> ascii.append(
-                        character <= '~' ? Character.toString(character) : "\\u%04x".formatted(character)));
-        return ascii.toString();
+        return GoQuote.quoteAscii(shortened);
     }
 }

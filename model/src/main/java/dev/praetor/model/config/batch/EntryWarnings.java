@@ -40,6 +40,7 @@ public final class EntryWarnings {
      */
     public static List<String> of(ConfigEntry entry, EntryLookup entries, boolean defaultAllow) {
         List<String> warnings = new ArrayList<>(ineffectiveSettings(entry, entries, defaultAllow));
+        warnings.addAll(MetaWarnings.of(entry));
         if (entry instanceof ServiceRouterConfigEntry
                 || entry instanceof ServiceSplitterConfigEntry
                 || entry instanceof ServiceResolverConfigEntry) {

@@ -12,12 +12,14 @@ import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.batch.MetaWarnings;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.protocol.ConfigMethods;
+import java.util.List;
 import java.util.Objects;
 
 /** {@code PUT /v1/config}: writes an entry (http-api.md row 136). */
@@ -46,7 +48,14 @@ final class EntryWrite implements Handler {
                 WriteRequest.reportingIndex(common.token(request)));
         return api.router()
                 .call(ConfigMethods.APPLY, call, common.caller(request))
-                .map(response -> Responses.withIndex(Responses.of(response.value()), response));
+                .map(response -> Responses.withIndex(Responses.of(response.value()), response)
+                        .with(warnings(entry)));
+    }
+
+    private static List<Response.Header> warnings(ConfigEntry entry) {
+        return MetaWarnings.of(entry).stream()
+                .map(warning -> new Response.Header("X-Praetor-Warning", warning))
+                .toList();
     }
 
     private static ConfigEntry entry(Request request) {
