@@ -5,6 +5,8 @@ import dev.praetor.base.http.ResponseHead;
 import dev.praetor.base.http.ResponseLimits;
 import dev.praetor.base.http.WebConnection;
 import dev.praetor.base.http.WebRequest;
+import dev.praetor.grpc.http2.BlockingClient;
+import dev.praetor.grpc.http2.Http2Head;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 record CheckHttpResponse(
         int code, String status, @Nullable String location, String body, String output, String prefix) {
 
+    static final int MAX_LINE_BYTES = 32 * 1024;
+
+    /** A server runs many probes at once, so they keep only the essential headers. */
+    private static final ResponseLimits LIMITS = new ResponseLimits(MAX_LINE_BYTES, 0, ResponseLimits.MAX_HEAD_BYTES);
+
     /**
      * Sends a request and reads the response. A truncated or malformed body is not an error.
      *
@@ -28,10 +35,22 @@ record CheckHttpResponse(
      */
     static CheckHttpResponse fetch(WebConnection connection, WebRequest request, int tailBytes, int prefixBytes)
             throws IOException {
-        OpenResponse response = connection.send(request, ResponseLimits.DEFAULT);
-        ResponseHead head = response.head();
         Tail body = new Tail(tailBytes);
         Prefix prefix = new Prefix(prefixBytes, body);
+        WebConnection.Streams http2 = connection.http2();
+        if (http2 != null) {
+            try (BlockingClient client = BlockingClient.forWebServer()) {
+                Http2Head head = client.fetch(
+                        request.http2Headers(),
+                        request.body(),
+                        data -> prefix.write(data, 0, data.length),
+                        http2.in(),
+                        http2.out());
+                return of(head.code(), head.status(), head.location(), body, prefix);
+            }
+        }
+        OpenResponse response = connection.send(request, LIMITS);
+        ResponseHead head = response.head();
         try {
             if (!request.method().equals("HEAD")) {
                 response.copyBody(prefix, Long.MAX_VALUE);
@@ -39,12 +58,10 @@ record CheckHttpResponse(
         } catch (IOException ignored) {
             // As in Consul, report the status with the output read so far.
         }
-        return new CheckHttpResponse(
-                head.code(),
-                head.status(),
-                head.headers().get("location"),
-                body.text(),
-                Output.formatTail(body),
-                prefix.text());
+        return of(head.code(), head.status(), head.headers().get("location"), body, prefix);
+    }
+
+    private static CheckHttpResponse of(int code, String status, @Nullable String location, Tail body, Prefix prefix) {
+        return new CheckHttpResponse(code, status, location, body.text(), Output.formatTail(body), prefix.text());
     }
 }

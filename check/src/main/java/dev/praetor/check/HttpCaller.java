@@ -1,6 +1,5 @@
 package dev.praetor.check;
 
-import dev.praetor.base.http.Connector;
 import dev.praetor.base.http.Url;
 import dev.praetor.base.http.WebRequest;
 import dev.praetor.base.proxy.ProxySettings;
@@ -81,18 +80,13 @@ public final class HttpCaller {
     }
 
     private Result follow(Call call, HttpExpectation expected, Deadline deadline) {
-        Connector.Tls tls = (socket, host, isProxy) -> {
-            String name = isProxy || call.tlsServerName().isEmpty() ? host : call.tlsServerName();
-            return dialer.secure(socket, name, !isProxy && call.tlsSkipVerify(), deadline);
-        };
-        Connector connector = new Connector(dialer.proxies(), tls, dialer.filter());
+        CheckHttpClient client = new CheckHttpClient(dialer, call, expected.prefixBytes(), deadline);
         String method = call.method();
         String displayUrl = call.url();
         try {
             WebRequest request = CheckHttpRequest.of(method, call.url(), call.headers(), call.body());
             for (int redirects = 0; redirects < WebRequest.MAX_REDIRECTS; redirects++) {
-                CheckHttpResponse response = CheckHttpResponse.fetch(
-                        connector.open(request.url(), deadline), request, call.outputMaximum(), expected.prefixBytes());
+                CheckHttpResponse response = client.fetch(request);
                 String location = response.location();
                 if (!call.followsRedirects()
                         || expected.codes().contains(response.code())

@@ -1,5 +1,6 @@
 package dev.praetor.cli;
 
+import dev.praetor.base.socket.JdkNetworking;
 import dev.praetor.cli.terminal.EscapingStream;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.cli.terminal.Tty;

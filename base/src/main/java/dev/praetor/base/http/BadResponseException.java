@@ -16,7 +16,6 @@ public final class BadResponseException extends IOException {
         HEADER_LINE,
         LENGTH,
         LINE_TOO_LONG,
-        TOO_MANY_HEADERS,
         HEAD_TOO_LARGE,
         BODY_TOO_LARGE
     }
@@ -40,7 +39,6 @@ public final class BadResponseException extends IOException {
             case HEADER_LINE -> BROKEN + "malformed MIME header line: " + value;
             case LENGTH -> BROKEN + "bad length " + GoQuote.quote(value);
             case LINE_TOO_LONG -> "net/http: server response line exceeded " + value + " bytes; aborted";
-            case TOO_MANY_HEADERS -> "net/http: server response headers exceeded " + value + " lines; aborted";
             case HEAD_TOO_LARGE -> "net/http: server response headers exceeded " + value + " bytes; aborted";
             case BODY_TOO_LARGE -> "response body of more than " + value + " bytes";
         };

@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections, through a proxy and with TLS as needed. Errors use Go's wording. Blocking and thread-safe. */
@@ -76,7 +77,7 @@ public final class Connector {
         try {
             SocketChannel channel = deadline.guard(SocketChannel.open(StandardProtocolFamily.UNIX));
             channel.connect(UnixDomainSocketAddress.of(path));
-            return new WebConnection(Channels.newInputStream(channel), Channels.newOutputStream(channel), null);
+            return new WebConnection(Channels.newInputStream(channel), Channels.newOutputStream(channel), null, false);
         } catch (IOException cause) {
             String reason = SocketErrors.reason(cause).toLowerCase(Locale.ROOT);
             throw new IOException("dial unix " + path + ": connect: " + reason, cause);
@@ -108,7 +109,8 @@ public final class Connector {
         if (url.isSecure()) {
             socket = secure(socket, host, false, deadline);
         }
-        return new WebConnection(socket.getInputStream(), socket.getOutputStream(), forwardingProxy);
+        boolean http2 = socket instanceof SSLSocket secured && "h2".equals(secured.getApplicationProtocol());
+        return new WebConnection(socket.getInputStream(), socket.getOutputStream(), forwardingProxy, http2);
     }
 
     /** Returns Go's message for a failure to connect, send or receive. */

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +30,26 @@ final class ResponseReader {
 
     private static final int COPY_BYTES = 8 * 1024;
 
+    /** The heap that a kept header needs besides its text. */
+    private static final int ENTRY_BYTES = 128;
+
+    /** The headers without which a response would be misread. */
+    private static final Set<String> ESSENTIAL =
+            Set.of("content-encoding", "content-length", "content-type", "location", "transfer-encoding");
+
+    private enum Line {
+        STATUS,
+        HEADER,
+        CHUNK
+    }
+
     private final InputStream in;
     private final ResponseLimits limits;
     private byte[] buffer = new byte[256];
     private long headBytes;
+
+    /** Whether the last line was a header of which only the start was kept. */
+    private boolean truncated;
 
     ResponseReader(InputStream in, ResponseLimits limits) {
         this.in = in;
@@ -42,14 +59,14 @@ final class ResponseReader {
     /** Reads the status line and headers of the final response, skipping interim (1xx) responses. */
     ResponseHead readHead() throws IOException {
         while (true) {
-            String line = line(true);
+            String line = line(Line.STATUS);
             if (line == null) {
                 throw headBytes == 0 ? new EOFException("EOF") : unexpectedEof();
             }
             String status = status(line);
             int code = Integer.parseInt(status, 0, 3, 10);
             List<Map.Entry<String, String>> repeated = new ArrayList<>();
-            Map<String, String> headers = headers(required(line(true)), repeated);
+            Map<String, String> headers = headers(required(line(Line.HEADER)), repeated);
             if (code >= 200 || code == SWITCHING_PROTOCOLS) {
                 return new ResponseHead(code, status, headers, repeated);
             }
@@ -59,7 +76,7 @@ final class ResponseReader {
     /** Returns the part of a status line after the protocol version. */
     private static String status(String line) throws BadResponseException {
         String status = line.substring(line.indexOf(' ') + 1).strip();
-        boolean valid = line.startsWith("HTTP/1.")
+        boolean valid = line.startsWith("HTTP/")
                 && (status.length() == 3 || status.length() > 3 && status.charAt(3) == ' ')
                 && parseUnsigned(status.substring(0, 3), 10) >= 100;
         if (!valid) {
@@ -71,20 +88,29 @@ final class ResponseReader {
     /** Reads header or trailer lines up to and including the empty line. */
     private Map<String, String> headers(String firstLine, List<Map.Entry<String, String>> repeated) throws IOException {
         Map<String, String> headers = new HashMap<>();
-        int count = 0;
-        for (String line = firstLine; !line.isEmpty(); line = required(line(true))) {
-            if (++count > limits.headers()) {
-                throw new BadResponseException(Problem.TOO_MANY_HEADERS, limits.headers());
-            }
-            if (count > 1 && (line.charAt(0) == ' ' || line.charAt(0) == '\t')) {
+        long essentialBytes = 0;
+        long keptBytes = 0;
+        boolean first = true;
+        for (String line = firstLine; !line.isEmpty(); line = required(line(Line.HEADER)), first = false) {
+            if (!first && (line.charAt(0) == ' ' || line.charAt(0) == '\t')) {
                 // Obsolete line folding. No header that callers read is long enough to be folded.
                 continue;
             }
             int colon = line.indexOf(':');
             if (colon <= 0) {
-                throw new BadResponseException(Problem.HEADER_LINE, line);
+                throw truncated ? lineTooLong() : new BadResponseException(Problem.HEADER_LINE, line);
             }
             String name = line.substring(0, colon).toLowerCase(Locale.ROOT);
+            if (ESSENTIAL.contains(name) && !headers.containsKey(name)) {
+                essentialBytes += line.length();
+                if (truncated || essentialBytes > limits.lineBytes()) {
+                    throw lineTooLong();
+                }
+            } else if (truncated || keptBytes + line.length() + ENTRY_BYTES > limits.keptBytes()) {
+                continue;
+            } else {
+                keptBytes += line.length() + ENTRY_BYTES;
+            }
             String value = line.substring(colon + 1).strip();
             if (headers.putIfAbsent(name, value) != null) {
                 repeated.add(Map.entry(name, value));
@@ -119,17 +145,17 @@ final class ResponseReader {
             copyExactly(size, out, allowed, maxBytes);
             allowed -= size;
             out.flush();
-            required(line(false));
+            required(line(Line.CHUNK));
         }
         // The content is complete, so a server may close the connection here.
-        String trailer = line(true);
+        String trailer = line(Line.HEADER);
         if (trailer != null) {
             headers(trailer, new ArrayList<>());
         }
     }
 
     private long chunkSize() throws IOException {
-        String line = required(line(false));
+        String line = required(line(Line.CHUNK));
         int extension = line.indexOf(';');
         return length((extension < 0 ? line : line.substring(0, extension)).strip(), 16);
     }
@@ -182,15 +208,12 @@ final class ResponseReader {
         return copied;
     }
 
-    /**
-     * Reads a line without its terminator. Returns {@code null} if the stream ends before the line starts.
-     *
-     * @param inHead whether the line counts toward {@link ResponseLimits#headBytes}
-     */
-    private @Nullable String line(boolean inHead) throws IOException {
+    /** Reads a line without its terminator. Returns {@code null} if the stream ends before the line starts. */
+    private @Nullable String line(Line kind) throws IOException {
         int length = 0;
+        truncated = false;
         for (int next = in.read(); next >= 0; next = in.read()) {
-            if (inHead && ++headBytes > limits.headBytes()) {
+            if (kind != Line.CHUNK && ++headBytes > limits.headBytes()) {
                 throw new BadResponseException(Problem.HEAD_TOO_LARGE, limits.headBytes());
             }
             if (next == '\n') {
@@ -198,7 +221,11 @@ final class ResponseReader {
                 return new String(buffer, 0, end, StandardCharsets.UTF_8);
             }
             if (length == limits.lineBytes()) {
-                throw new BadResponseException(Problem.LINE_TOO_LONG, limits.lineBytes());
+                if (kind != Line.HEADER) {
+                    throw lineTooLong();
+                }
+                truncated = true;
+                continue;
             }
             if (length == buffer.length) {
                 buffer = Arrays.copyOf(buffer, length * 2);
@@ -209,6 +236,10 @@ final class ResponseReader {
             throw unexpectedEof();
         }
         return null;
+    }
+
+    private BadResponseException lineTooLong() {
+        return new BadResponseException(Problem.LINE_TOO_LONG, limits.lineBytes());
     }
 
     private static String required(@Nullable String line) throws EOFException {

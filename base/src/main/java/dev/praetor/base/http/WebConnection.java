@@ -19,12 +19,25 @@ public final class WebConnection {
     private final InputStream in;
     private final OutputStream out;
     private final @Nullable ProxyAddress forwardingProxy;
+    private final boolean http2;
     private @Nullable IOException writeFailure;
 
-    WebConnection(InputStream in, OutputStream out, @Nullable ProxyAddress forwardingProxy) {
+    /** The streams of a connection on which the caller speaks HTTP/2. */
+    public record Streams(InputStream in, OutputStream out) {}
+
+    WebConnection(InputStream in, OutputStream out, @Nullable ProxyAddress forwardingProxy, boolean http2) {
         this.in = in;
         this.out = out;
         this.forwardingProxy = forwardingProxy;
+        this.http2 = http2;
+    }
+
+    /**
+     * Returns the streams if the caller's {@link Connector.Tls} offered HTTP/2 and the server chose it, otherwise null. The
+     * other methods speak only HTTP/1.
+     */
+    public @Nullable Streams http2() {
+        return http2 ? new Streams(in, out) : null;
     }
 
     public OpenResponse send(WebRequest request, ResponseLimits limits) throws IOException {

@@ -3,10 +3,12 @@ package dev.praetor.base.http;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.proxy.ProxyAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ public record WebRequest(String method, Url url, String host, Map<String, List<S
 
     private static final Set<String> MANAGED_HEADERS =
             Set.of("host", "connection", "content-length", "transfer-encoding");
+    private static final Set<String> HTTP1_HEADERS = Set.of("keep-alive", "proxy-connection", "upgrade");
     private static final Set<String> METHODS_WITH_BODY = Set.of("POST", "PUT", "PATCH");
 
     public static WebRequest of(String method, Url url, Map<String, List<String>> headers, String body) {
@@ -69,23 +72,44 @@ public record WebRequest(String method, Url url, String host, Map<String, List<S
         append(head, "Host", host);
         if (chunked) {
             append(head, "Transfer-Encoding", "chunked");
-        } else if (body.length > 0 || METHODS_WITH_BODY.contains(method)) {
-            append(head, "Content-Length", Integer.toString(body.length));
         }
-        appendDefault(head, "User-Agent", "praetor");
-        appendDefault(head, "Authorization", url.userInfo().isEmpty() ? "" : url.basicAuthorization());
-        appendDefault(head, "Proxy-Authorization", proxy == null ? "" : proxy.authorization());
-        headers.forEach((name, values) -> {
-            if (!MANAGED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-                values.forEach(value -> append(head, name, value));
-            }
-        });
+        forEachHeader(proxy, chunked, (name, value) -> append(head, name, value));
         return head.append("Connection: close\r\n\r\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private void appendDefault(StringBuilder head, String name, String value) {
+    /** Returns the pseudo-headers and headers for HTTP/2 (RFC 9113 section 8.2). */
+    public List<Map.Entry<String, String>> http2Headers() {
+        List<Map.Entry<String, String>> all = new ArrayList<>(List.of(
+                Map.entry(":method", oneLine(method)),
+                Map.entry(":scheme", url.scheme()),
+                Map.entry(":authority", oneLine(host)),
+                Map.entry(":path", oneLine(url.requestTarget()))));
+        forEachHeader(null, false, (name, value) -> {
+            String lowercase = oneLine(name).toLowerCase(Locale.ROOT);
+            if (!HTTP1_HEADERS.contains(lowercase) && !lowercase.startsWith(":")) {
+                all.add(Map.entry(lowercase, oneLine(value).strip()));
+            }
+        });
+        return all;
+    }
+
+    private void forEachHeader(@Nullable ProxyAddress proxy, boolean chunked, BiConsumer<String, String> sink) {
+        if (!chunked && (body.length > 0 || METHODS_WITH_BODY.contains(method))) {
+            sink.accept("Content-Length", Integer.toString(body.length));
+        }
+        addDefault(sink, "User-Agent", "praetor");
+        addDefault(sink, "Authorization", url.userInfo().isEmpty() ? "" : url.basicAuthorization());
+        addDefault(sink, "Proxy-Authorization", proxy == null ? "" : proxy.authorization());
+        headers.forEach((name, values) -> {
+            if (!MANAGED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+                values.forEach(value -> sink.accept(name, value));
+            }
+        });
+    }
+
+    private void addDefault(BiConsumer<String, String> sink, String name, String value) {
         if (!value.isEmpty() && headers.keySet().stream().noneMatch(name::equalsIgnoreCase)) {
-            append(head, name, value);
+            sink.accept(name, value);
         }
     }
 

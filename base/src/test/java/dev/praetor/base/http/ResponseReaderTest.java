@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ResponseReaderTest {
 
     private static final long SEED = Seed.VALUE;
-    private static final ResponseLimits LIMITS = new ResponseLimits(64, 4, 160);
+    private static final ResponseLimits LIMITS = new ResponseLimits(64, 300, 160);
     private static final int MAX_BODY = 16;
     private static final String OK = "HTTP/1.1 200 OK\r\n";
     private static final String CHUNKED = OK + "Transfer-Encoding: chunked\r\n\r\n";
@@ -61,6 +61,17 @@ final class ResponseReaderTest {
                 .isEqualTo(new ResponseHead(304, "304 Not Modified", Map.of("a", "1"), List.of(Map.entry("a", "2"))));
         assertThat(head.reason()).isEqualTo("Not Modified");
         assertThat(body.size()).isZero();
+    }
+
+    @Test
+    void skipsTheHeadersThatItCannotKeep() throws IOException {
+        String response = OK + "Long: " + "x".repeat(1 << 20) + "\r\n" + "Set-Cookie: a=b\r\n".repeat(10_000)
+                + "Location: /next\r\nContent-Length: 2\r\n\r\nup and more";
+        OpenResponse open = OpenResponse.read(stream(response), ResponseLimits.DEFAULT);
+        assertThat(open.head().headers())
+                .isEqualTo(Map.of("set-cookie", "a=b", "location", "/next", "content-length", "2"));
+        assertThat(open.head().repeated()).hasSizeBetween(200, 500);
+        assertThat(open.body(MAX_BODY)).asString().isEqualTo("up");
     }
 
     @Test
@@ -104,9 +115,11 @@ final class ResponseReaderTest {
                 Arguments.of(OK + "junk\r\n", Problem.HEADER_LINE, "junk"),
                 Arguments.of(OK + "Content-Length: -1\r\n\r\n", Problem.LENGTH, "-1"),
                 Arguments.of(CHUNKED + "8000000000000000\r\n", Problem.LENGTH, "8000000000000000"),
-                Arguments.of(OK + "x".repeat(65), Problem.LINE_TOO_LONG, "64"),
-                Arguments.of(OK + "X: y\r\n".repeat(5), Problem.TOO_MANY_HEADERS, "4"),
-                Arguments.of(CHUNKED + "0\r\n" + "X: y\r\n".repeat(5), Problem.TOO_MANY_HEADERS, "4"),
+                Arguments.of("HTTP/1.1 200 " + "x".repeat(52), Problem.LINE_TOO_LONG, "64"),
+                Arguments.of(OK + "x".repeat(65) + "\r\n", Problem.LINE_TOO_LONG, "64"),
+                Arguments.of(OK + "Location: " + "x".repeat(55) + "\r\n", Problem.LINE_TOO_LONG, "64"),
+                Arguments.of(OK + "X: " + "y".repeat(160), Problem.HEAD_TOO_LARGE, "160"),
+                Arguments.of(CHUNKED + "0\r\n" + "X: y\r\n".repeat(25), Problem.HEAD_TOO_LARGE, "160"),
                 Arguments.of("HTTP/1.1 100 Continue\r\n\r\n".repeat(7), Problem.HEAD_TOO_LARGE, "160"),
                 Arguments.of(OK + "Content-Length: 17\r\n\r\n", Problem.BODY_TOO_LARGE, "16"),
                 Arguments.of(CHUNKED + "9\r\n123456789\r\n8\r\n", Problem.BODY_TOO_LARGE, "16"),

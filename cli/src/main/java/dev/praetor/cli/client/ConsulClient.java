@@ -24,7 +24,8 @@ public final class ConsulClient {
 
     static final String TOKEN_HEADER = "X-Consul-Token";
 
-    private static final ResponseLimits LIMITS = new ResponseLimits(64 * 1024, Integer.MAX_VALUE, 10 << 20);
+    private static final ResponseLimits LIMITS = new ResponseLimits(
+            ResponseLimits.MAX_HEAD_BYTES, ResponseLimits.MAX_HEAD_BYTES, ResponseLimits.MAX_HEAD_BYTES);
 
     private final Address address;
     private final Connector connector;

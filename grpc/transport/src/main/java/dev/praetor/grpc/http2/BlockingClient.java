@@ -9,6 +9,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.util.AsciiString;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -18,7 +19,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +41,17 @@ public final class BlockingClient implements AutoCloseable {
     private final Http2Client client;
 
     public BlockingClient() {
+        this(true);
+    }
+
+    /** Creates a client for {@link #fetch}. Web servers often send headers that HTTP/2 forbids, such as Upgrade. */
+    public static BlockingClient forWebServer() {
+        return new BlockingClient(false);
+    }
+
+    private BlockingClient(boolean validateHeaders) {
         channel.config().setAllocator(HEAP);
-        client = Http2Client.over(channel);
+        client = Http2Client.over(channel, validateHeaders);
     }
 
     /** Returns whether the server has confirmed that it supports HTTP/2. */
@@ -70,6 +82,37 @@ public final class BlockingClient implements AutoCloseable {
         }
         String failure = client.failure();
         throw new IOException(failure == null ? response.error : failure);
+    }
+
+    /**
+     * Sends a request and passes the response's body on as it arrives. Once the headers are in, an error only ends the
+     * body.
+     *
+     * @param headers with lowercase names, including the pseudo-headers
+     */
+    public Http2Head fetch(
+            List<Map.Entry<String, String>> headers,
+            byte[] body,
+            Consumer<byte[]> sink,
+            InputStream in,
+            OutputStream out)
+            throws IOException {
+        Http2Headers request = new DefaultHttp2Headers(false);
+        headers.forEach(header ->
+                request.add(header.getKey(), new AsciiString(header.getValue().getBytes(StandardCharsets.UTF_8))));
+        StreamedResponse response = new StreamedResponse(sink);
+        if (body.length == 0) {
+            client.requestWithoutBody(request, response);
+        } else {
+            client.request(request, body, response);
+        }
+        try {
+            runUntil(response::isDone, in, out);
+        } catch (IOException broken) {
+            return response.headOrThrow(() -> broken);
+        }
+        return response.headOrThrow(
+                () -> new IOException(Objects.requireNonNullElse(client.failure(), response.error())));
     }
 
     private void runUntil(BooleanSupplier done, InputStream in, OutputStream out) throws IOException {

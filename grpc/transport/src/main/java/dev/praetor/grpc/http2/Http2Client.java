@@ -60,8 +60,14 @@ final class Http2Client extends Http2EventAdapter {
 
     /** Starts HTTP/2 on a new connection. */
     static Http2Client over(Channel channel) {
+        return over(channel, true);
+    }
+
+    /** @param validateHeaders false to accept headers that HTTP/2 forbids but Go's HTTP client tolerates */
+    static Http2Client over(Channel channel, boolean validateHeaders) {
         Http2ConnectionHandler handler = new Http2ConnectionHandlerBuilder()
                 .server(false)
+                .validateHeaders(validateHeaders)
                 .frameListener(new Http2FrameAdapter())
                 .initialSettings(
                         new Http2Settings().maxHeaderListSize(MAX_HEADER_BYTES).pushEnabled(false))
@@ -99,6 +105,16 @@ final class Http2Client extends Http2EventAdapter {
 
     /** Starts a request and returns its stream ID, or 0. The headers are flushed with the first part of the body. */
     int open(Http2Headers headers, StreamListener listener) {
+        return open(headers, false, listener);
+    }
+
+    /** Sends a request that ends with its headers. Some servers reject a GET that is followed by an empty DATA frame. */
+    void requestWithoutBody(Http2Headers headers, StreamListener listener) {
+        open(headers, true, listener);
+        handler.flush(context);
+    }
+
+    private int open(Http2Headers headers, boolean last, StreamListener listener) {
         int id = nextStreamId;
         if (!context.channel().isActive() || id < 0) {
             listener.closed();
@@ -107,7 +123,7 @@ final class Http2Client extends Http2EventAdapter {
         nextStreamId += 2;
         lastReadAt = isIdle() ? System.nanoTime() : lastReadAt;
         handler.encoder()
-                .writeHeaders(context, id, headers, 0, false, context.newPromise())
+                .writeHeaders(context, id, headers, 0, last, context.newPromise())
                 .addListener(done -> {
                     if (!done.isSuccess()) {
                         listener.closed();

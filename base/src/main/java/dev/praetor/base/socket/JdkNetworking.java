@@ -1,13 +1,13 @@
-package dev.praetor.cli;
+package dev.praetor.base.socket;
 
 import java.security.Security;
 import java.util.Properties;
 
 /**
  * Makes the JDK's networking behave like Go's. The settings apply to the whole JVM, and the JDK reads each only once, so
- * only {@link Main} applies them, before anything else. A server that is embedded in a test leaves them alone.
+ * only the binary's entry point applies them, before anything else. A server embedded in a test leaves them alone.
  */
-final class JdkNetworking {
+public final class JdkNetworking {
 
     /**
      * The JDK's default is half of this. Go allows four times as much for certificates, but then the targets of a
@@ -21,7 +21,7 @@ final class JdkNetworking {
     private JdkNetworking() {}
 
     /** The operator's system properties take precedence. */
-    static void configure() {
+    public static void configure() {
         // A cached address would outlive a failover, and a cached failure would outlive a new record.
         Security.setProperty("networkaddress.cache.ttl", System.getProperty("sun.net.inetaddr.ttl", "0"));
         Security.setProperty(

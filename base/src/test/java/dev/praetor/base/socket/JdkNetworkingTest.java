@@ -1,4 +1,4 @@
-package dev.praetor.cli;
+package dev.praetor.base.socket;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
