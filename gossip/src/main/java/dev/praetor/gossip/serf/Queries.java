@@ -66,7 +66,7 @@ final class Queries {
     /** Returns the default query timeout. */
     Duration defaultTimeout() {
         int digits = (int) Math.ceil(Math.log10(core.membership().aliveNodes() + 1.0));
-        return core.settings.tuning().gossipInterval().multipliedBy((long) TIMEOUT_MULTIPLIER * digits);
+        return core.settings.tuning().queryTimeUnit().multipliedBy((long) TIMEOUT_MULTIPLIER * digits);
     }
 
     /**

@@ -59,7 +59,8 @@ final class SuspectRule {
         if (nodes - 2 < expected) {
             expected = 0;
         }
-        Duration minTimeout = Formulas.suspicionTimeout(tuning.suspicionMultiplier(), nodes, tuning.probeInterval());
+        Duration minTimeout =
+                Formulas.suspicionTimeout(tuning.suspicionMultiplier(), nodes, tuning.suspicionTimeUnit());
         return new Suspicion.Limits(Math.max(0, expected), minTimeout, minTimeout.multipliedBy(MAX_TIMEOUT_MULTIPLIER));
     }
 

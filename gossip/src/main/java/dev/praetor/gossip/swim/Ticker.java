@@ -49,8 +49,11 @@ final class Ticker {
                 context.random.nextLong(Math.max(1, interval.get().toNanos())));
     }
 
+    /** Does nothing unless the interval is positive, as in memberlist. */
     void start() {
-        schedule(stagger().plus(interval.get()));
+        if (interval.get().isPositive()) {
+            schedule(stagger().plus(interval.get()));
+        }
     }
 
     private void schedule(Duration delay) {

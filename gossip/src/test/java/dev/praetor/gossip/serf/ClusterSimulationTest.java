@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Simulates whole clusters in virtual time and checks each member's view after joins, leaves, failures and partitions
@@ -115,6 +117,19 @@ class ClusterSimulationTest {
             }
             advance(Duration.ofMillis(50));
         }
+    }
+
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void memberWithoutGossipRoundsOrProbesStaysInThePool() {
+        startCluster(2);
+        tuning = new GossipTuning(Duration.ZERO, 3, 4, Duration.ZERO, tuning.probeTimeout(), 4);
+        join(start(2), members.get("n0"));
+
+        // A ticker without a pause would keep virtual time from advancing.
+        advance(CONVERGENCE);
+
+        assertThat(allSee(allAlive())).isTrue();
     }
 
     @Test

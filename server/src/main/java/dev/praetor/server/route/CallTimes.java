@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Timeouts for RPCs to other servers (semantics.md 1.2).
  *
- * @param call the timeout for non-blocking RPCs ({@code limits.rpc_client_timeout}), read on every call
+ * @param call the timeout for non-blocking RPCs ({@code limits.rpc_client_timeout}), read on every call;
+ *     zero for none
  * @param hold the extra time allowed beyond a blocking query's wait ({@code limits.rpc_hold_timeout})
  * @param waits the default wait of a blocking query, assuming that other servers have the same configuration
  */
@@ -28,7 +29,8 @@ public record CallTimes(Supplier<Duration> call, Duration hold, QueryTimes waits
      */
     public Duration of(@Nullable QueryOptions options) {
         if (options == null || options.minQueryIndex() == 0) {
-            return call.get();
+            Duration timeout = call.get();
+            return timeout.isPositive() ? timeout : MAX_TIMEOUT;
         }
         Duration requested = options.maxQueryTime().isPositive() ? options.maxQueryTime() : waits.of(Duration.ZERO);
         Duration wait = requested.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : requested;

@@ -21,6 +21,12 @@ class CallTimesTest {
     }
 
     @Test
+    void zeroTimeoutMeansNoLimit() {
+        assertThat(new CallTimes(() -> Duration.ZERO, Duration.ZERO, QueryTimes.DEFAULT).of(null))
+                .isEqualTo(Duration.ofDays(3650));
+    }
+
+    @Test
     void blockingQueryTimeoutAddsJitterAndHold() {
         assertThat(times.of(options(5, Duration.ZERO)))
                 .isEqualTo(Duration.ofMinutes(17).plusSeconds(7));

@@ -12,6 +12,7 @@ import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.Kind;
 import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.NonPositive;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.config.key.ServiceKeys;
@@ -121,10 +122,27 @@ final class CollectedRules {
     }
 
     private void duration(Key<?> key, String displayName) {
-        checked.add(key);
-        if (settings.has(key)) {
-            duration(displayName, settings.asWritten(key), collected);
+        if (!isValidDuration(key, displayName) || !AllKeys.isSupported(key)) {
+            return;
         }
+        Duration value = (Duration) settings.get(key);
+        String prefix = key + ": duration '" + settings.asWritten(key) + "' ";
+        if (key.nonPositive() == NonPositive.REJECTED && !value.isPositive()) {
+            collected.add(prefix + "must be positive");
+        } else if (key.nonPositive() == NonPositive.ONLY_ZERO && value.isNegative()) {
+            collected.add(prefix + "cannot be negative");
+        }
+    }
+
+    /** Reports a syntax error. Returns false if there is one, or if the key is not set. */
+    private boolean isValidDuration(Key<?> key, String displayName) {
+        checked.add(key);
+        if (!settings.has(key)) {
+            return false;
+        }
+        int errors = collected.size();
+        duration(displayName, settings.asWritten(key), collected);
+        return collected.size() == errors;
     }
 
     /** Validates a duration and adds any error under the given display name. */
@@ -138,7 +156,7 @@ final class CollectedRules {
 
     /** An invalid duration is treated as zero, so it produces two errors. */
     private void atLeast(Key<Duration> key, Duration min) {
-        duration(key, key.name());
+        isValidDuration(key, key.name());
         if (settings.has(key) && settings.get(key).compareTo(min) < 0) {
             collected.add(key + ": duration '" + settings.asWritten(key) + "' cannot be less than: "
                     + GoDuration.format(min));

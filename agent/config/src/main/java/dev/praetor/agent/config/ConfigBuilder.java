@@ -177,7 +177,7 @@ final class ConfigBuilder {
         String primary = settings.get(NodeKeys.PRIMARY_DATACENTER).toLowerCase(Locale.ROOT);
         int expect = settings.get(ServerKeys.BOOTSTRAP_EXPECT);
         boolean bootstrap = settings.get(ServerKeys.BOOTSTRAP);
-        if (expect == 1 && !bootstrap) {
+        if (expect == 1) {
             warnings.add("BootstrapExpect is set to 1; this is the same as Bootstrap mode.");
             bootstrap = true;
             expect = 0;

@@ -1,11 +1,11 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Checks settings of the service mesh as Consul does (config.md 10.1, connect). Pure. */
 final class MeshRules {
@@ -14,12 +14,13 @@ final class MeshRules {
 
     /** Runs with the first validation rules. */
     static void checkEarly(Settings settings) throws ConfigException {
-        if (settings.get(MeshKeys.WAN_FEDERATION) && !settings.get(MeshKeys.ENABLED)) {
+        if (settings.get(MeshKeys.WAN_FEDERATION) && !ConnectConfig.of(settings).enabled()) {
             throw new ConfigException("'" + MeshKeys.WAN_FEDERATION + "=true' requires 'connect.enabled=true'");
         }
     }
 
-    static void check(Settings settings, NodeConfig node, boolean server) throws ConfigException {
+    static void check(Settings settings, NodeConfig node, GossipConfig gossip) throws ConfigException {
+        boolean server = node.server();
         boolean federation = settings.get(MeshKeys.WAN_FEDERATION);
         if (federation && !server) {
             throw new ConfigException("'" + MeshKeys.WAN_FEDERATION + " = true' requires 'server = true'");
@@ -28,10 +29,10 @@ final class MeshRules {
             throw new ConfigException(
                     "'" + MeshKeys.WAN_FEDERATION + " = true' requires that 'node_name' not contain '/' characters");
         }
-        if (federation && !settings.get(GossipKeys.RETRY_JOIN_WAN).isEmpty()) {
+        if (federation && !gossip.wan().join().isEmpty()) {
             throw new ConfigException("'retry_join_wan' is incompatible with '" + MeshKeys.WAN_FEDERATION + " = true'");
         }
-        if (settings.get(MeshKeys.PRIMARY_GATEWAYS).isEmpty()) {
+        if (gossip.primaryGateways().isEmpty()) {
             return;
         }
         if (!server) {
@@ -48,24 +49,26 @@ final class MeshRules {
         if (!List.of("", "consul", "vault", "aws-pca").contains(provider)) {
             throw new ConfigException(provider + " is not a valid CA provider");
         }
-        Map<String, Object> vault = settings.get(MeshKeys.CA_CONFIG);
+        // Providers read the HTTP API's keys, in any case.
+        Map<String, Object> vault = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        vault.putAll(ConnectConfig.caConfig(settings));
         if (!provider.equals("vault")) {
             checkLeafTtl(vault);
             return;
         }
-        if (isBlank(vault, "token") && !vault.containsKey("auth_method")) {
+        if (isBlank(vault, "Token") && !vault.containsKey("auth_method") && !vault.containsKey("AuthMethod")) {
             throw new ConfigException("must provide a Vault token or configure a Vault auth method");
         }
-        if (isBlank(vault, "root_pki_path") && node.primaryDatacenter().equals(node.datacenter())) {
+        if (isBlank(vault, "RootPKIPath") && node.primaryDatacenter().equals(node.datacenter())) {
             throw new ConfigException("must provide a valid path to a root PKI backend");
         }
-        if (isBlank(vault, "intermediate_pki_path")) {
+        if (isBlank(vault, "IntermediatePKIPath")) {
             throw new ConfigException("must provide a valid path for the intermediate PKI backend");
         }
     }
 
     private static void checkLeafTtl(Map<String, Object> builtIn) throws ConfigException {
-        if (builtIn.get("leaf_cert_ttl") instanceof String ttl) {
+        if (builtIn.get("LeafCertTTL") instanceof String ttl) {
             try {
                 GoDuration.parse(ttl);
             } catch (GoParseException e) {

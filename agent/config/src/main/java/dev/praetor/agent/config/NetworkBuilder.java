@@ -6,6 +6,8 @@ import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.NetworkKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Resolves addresses and ports: expands templates, applies defaults and detects conflicts (config.md sections 1, 2 and
@@ -49,15 +51,13 @@ final class NetworkBuilder {
         if (Ip.isAny(configuredWan)) {
             throw new ConfigException("Advertise WAN address cannot be 0.0.0.0, :: or [::]");
         }
-        String lan4 = addressOfFamily(NetworkKeys.ADVERTISE_ADDR_IPV4, false);
-        String lan6 = addressOfFamily(NetworkKeys.ADVERTISE_ADDR_IPV6, true);
-        String wan4 = addressOfFamily(NetworkKeys.ADVERTISE_ADDR_WAN_IPV4, false);
-        String wan6 = addressOfFamily(NetworkKeys.ADVERTISE_ADDR_WAN_IPV6, true);
-        String advertise = firstNonEmpty(configured, lan4, lan6);
-        if (advertise.isEmpty()) {
-            advertise = detectAdvertiseAddress(bind);
-        }
-        String advertiseWan = firstNonEmpty(configuredWan, wan4, wan6);
+        Map<String, String> byFamily = new TreeMap<>();
+        byFamily.put("lan_ipv4", addressOfFamily(NetworkKeys.ADVERTISE_ADDR_IPV4, false));
+        byFamily.put("lan_ipv6", addressOfFamily(NetworkKeys.ADVERTISE_ADDR_IPV6, true));
+        byFamily.put("wan_ipv4", addressOfFamily(NetworkKeys.ADVERTISE_ADDR_WAN_IPV4, false));
+        byFamily.put("wan_ipv6", addressOfFamily(NetworkKeys.ADVERTISE_ADDR_WAN_IPV6, true));
+        byFamily.values().removeIf(String::isEmpty);
+        String advertise = configured.isEmpty() ? detectAdvertiseAddress(bind, byFamily) : configured;
         List<String> client = addressList(NetworkKeys.CLIENT_ADDR, List.of(NetworkKeys.CLIENT_ADDR.defaultValue()));
         if (client.stream().anyMatch(each -> each.startsWith("unix://"))) {
             collected.add("client_addr cannot be a unix socket");
@@ -78,7 +78,8 @@ final class NetworkBuilder {
         return new NetworkConfig(
                 bind,
                 advertise,
-                advertiseWan.isEmpty() ? advertise : advertiseWan,
+                configuredWan.isEmpty() ? advertise : configuredWan,
+                Map.copyOf(byFamily),
                 serfLan.isEmpty() ? bind : serfLan,
                 serfWan.isEmpty() ? bind : serfWan,
                 client,
@@ -96,15 +97,6 @@ final class NetworkBuilder {
             throw new ConfigException(key + (ipv6 ? " must be an ipv6 address" : " must be an ipv4 address"));
         }
         return found;
-    }
-
-    private static String firstNonEmpty(String... strings) {
-        for (String text : strings) {
-            if (!text.isEmpty()) {
-                return text;
-            }
-        }
-        return "";
     }
 
     private NetworkConfig.Ports ports() throws ConfigException {
@@ -169,11 +161,24 @@ final class NetworkBuilder {
         return literal;
     }
 
-    private String detectAdvertiseAddress(String bind) throws ConfigException {
-        if (bind.equals("0.0.0.0")) {
-            return host.onlyPrivate();
+    /**
+     * If the host has no single address, one that is configured for the bound family applies. Consul fails there, but
+     * earlier releases started with such a file.
+     */
+    private String detectAdvertiseAddress(String bind, Map<String, String> byFamily) throws ConfigException {
+        if (!Ip.isAny(bind)) {
+            return bind;
         }
-        return bind.equals("::") ? host.onlyPublicIpv6() : bind;
+        boolean ipv4 = Ip.isVersion4(bind);
+        try {
+            return ipv4 ? host.onlyPrivate() : host.onlyPublicIpv6();
+        } catch (ConfigException undetectable) {
+            String configured = byFamily.get(ipv4 ? "lan_ipv4" : "lan_ipv6");
+            if (configured == null) {
+                throw undetectable;
+            }
+            return configured;
+        }
     }
 
     private String singleAddress(Key<String> key) {

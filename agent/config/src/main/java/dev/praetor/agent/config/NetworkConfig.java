@@ -10,6 +10,7 @@ import java.util.TreeMap;
  * @param bind the address for cluster traffic; default 0.0.0.0, 127.0.0.1 in dev mode
  * @param advertise defaults to the bind address, or to the host's only private address
  * @param advertiseWan defaults to the advertise address
+ * @param advertiseByFamily the values of {@code advertise_addr_ipv6} and the like, by the tag that each one sets
  * @param serfLan the LAN gossip address; defaults to the bind address
  * @param serfWan the WAN gossip address; defaults to the bind address
  * @param client the default addresses for HTTP, gRPC and DNS; default 127.0.0.1
@@ -24,6 +25,7 @@ public record NetworkConfig(
         String bind,
         String advertise,
         String advertiseWan,
+        Map<String, String> advertiseByFamily,
         String serfLan,
         String serfWan,
         List<String> client,
@@ -54,7 +56,19 @@ public record NetworkConfig(
                 ports.serfWan(),
                 ports.server());
         return new NetworkConfig(
-                bind, advertise, advertiseWan, serfLan, serfWan, client, http, https, dns, grpc, grpcTls, changed);
+                bind,
+                advertise,
+                advertiseWan,
+                advertiseByFamily,
+                serfLan,
+                serfWan,
+                client,
+                http,
+                https,
+                dns,
+                grpc,
+                grpcTls,
+                changed);
     }
 
     /**
@@ -68,6 +82,7 @@ public record NetworkConfig(
         all.put("wan", advertiseWan);
         all.put(Ip.isVersion4(advertise) ? "lan_ipv4" : "lan_ipv6", advertise);
         all.put(Ip.isVersion4(advertiseWan) ? "wan_ipv4" : "wan_ipv6", advertiseWan);
+        all.putAll(advertiseByFamily);
         return all;
     }
 }

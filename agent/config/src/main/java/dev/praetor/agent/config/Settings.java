@@ -56,7 +56,7 @@ public final class Settings {
         return (T)
                 switch (find(key)) {
                     case null -> defaultValue;
-                    case String text when key.kind() == Kind.DURATION -> duration(text);
+                    case String text when key.kind() == Kind.DURATION -> duration(key, text, defaultValue);
                     case Long number
                     when defaultValue instanceof Integer ->
                         Integer.valueOf(Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE));
@@ -69,6 +69,18 @@ public final class Settings {
     /** Returns a duration as the user wrote it, or an empty string. */
     String asWritten(Key<?> key) {
         return find(key) instanceof String text ? text : "";
+    }
+
+    private static Object duration(Key<?> key, String text, Object defaultValue) {
+        Duration written = duration(text);
+        if (written.isPositive()) {
+            return written;
+        }
+        return switch (key.nonPositive()) {
+            case ZERO -> Duration.ZERO;
+            case DEFAULT -> defaultValue;
+            case REJECTED, ONLY_ZERO, UNCHANGED -> written;
+        };
     }
 
     /** Returns zero for an invalid duration, which {@link CollectedRules} reports. */

@@ -65,7 +65,7 @@ final class ValidationRules {
         if (!key.error().isEmpty()) {
             throw new ConfigException("encrypt has invalid key: " + key.error());
         }
-        MeshRules.check(settings, node, server);
+        MeshRules.check(settings, node, config.gossip());
         AgentlessConfig.validate(config);
         AuditConfig.of(settings, warnings::add);
         if (server) {

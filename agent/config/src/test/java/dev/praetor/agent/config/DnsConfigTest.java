@@ -43,7 +43,7 @@ class DnsConfigTest {
     void readsEverySetting() throws ConfigException {
         DnsConfig dns = dev("""
             {"domain":"x.y","alt_domain":"Foo.","recursors":["1.2.3.4","::1"],"dns_config":{
-            "recursor_strategy":"random","recursor_timeout":"-1s","allow_stale":false,"max_stale":"1s",
+            "recursor_strategy":"random","recursor_timeout":"7s","allow_stale":false,"max_stale":"1s",
             "node_ttl":"2s","service_ttl":{"a":"1s","b*":"2h"},"only_passing":true,"a_record_limit":1,
             "udp_answer_limit":2,"enable_truncate":true,"disable_compression":true,
             "soa":{"refresh":1,"retry":2,"expire":3,"min_ttl":4},"enable_additional_node_meta_txt":false,
@@ -55,7 +55,7 @@ class DnsConfigTest {
                         "Foo.",
                         List.of("1.2.3.4", "::1"),
                         DnsConfig.RecursorStrategy.RANDOM,
-                        Duration.ofSeconds(-1),
+                        Duration.ofSeconds(7),
                         false,
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(2),

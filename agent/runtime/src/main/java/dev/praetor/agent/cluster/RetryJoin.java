@@ -125,14 +125,19 @@ public final class RetryJoin {
         }
         LOG.atWarn()
                 .addKeyValue("cluster", plan.cluster())
-                .addKeyValue("retry_interval", GoDuration.format(plan.interval()))
+                .addKeyValue("retry_interval", GoDuration.format(interval()))
                 .addKeyValue("error", reason)
                 .log("Join cluster failed, will retry");
         retryLater();
     }
 
+    /** A refused connection fails at once, so retrying without a pause would keep a core busy. */
+    private Duration interval() {
+        return plan.interval().isPositive() ? plan.interval() : Duration.ofSeconds(1);
+    }
+
     private void retryLater() {
-        timers.schedule(plan.interval(), () -> {
+        timers.schedule(interval(), () -> {
             if (!Tasks.run("retry_join", this::attempt)) {
                 retryLater();
             }

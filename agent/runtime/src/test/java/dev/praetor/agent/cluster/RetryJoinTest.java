@@ -51,6 +51,24 @@ class RetryJoinTest {
     }
 
     @Test
+    void pausesBetweenAttemptsEvenWithoutAnInterval() {
+        new RetryJoin(
+                        new RetryJoin.Plan("LAN", List.of("a"), Duration.ZERO, 100),
+                        requested -> {
+                            joins.add(requested);
+                            return Reply.failed(new PoolException("nobody"));
+                        },
+                        timers,
+                        () -> attempted++,
+                        fatalErrors::add)
+                .start(() -> joined++);
+
+        timers.advance(Duration.ofSeconds(10));
+
+        assertThat(joins).hasSize(11);
+    }
+
+    @Test
     void joinsOnTheFirstAttempt() {
         reachable = true;
         retry(3, "a").start(() -> joined++);

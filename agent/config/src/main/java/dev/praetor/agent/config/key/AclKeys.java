@@ -22,11 +22,14 @@ public final class AclKeys {
             .doc("Policy while servers are unreachable: `allow`, `deny`, `extend-cache` or `async-cache`.");
     public static final Key<Duration> TOKEN_TTL = KEYS.duration(
                     "acl.token_ttl", ofSeconds(30), "ACLResolverSettings.ACLTokenTTL")
+            .nonPositive(NonPositive.ZERO)
             .doc("Cache lifetime of a token.");
     public static final Key<Duration> POLICY_TTL = KEYS.duration(
                     "acl.policy_ttl", ofSeconds(30), "ACLResolverSettings.ACLPolicyTTL")
+            .nonPositive(NonPositive.ZERO)
             .doc("Cache lifetime of a policy.");
     public static final Key<Duration> ROLE_TTL = KEYS.duration("acl.role_ttl", ZERO, "ACLResolverSettings.ACLRoleTTL")
+            .nonPositive(NonPositive.ZERO)
             .doc("Cache lifetime of a role.");
     public static final Key<Boolean> ENABLE_KEY_LIST_POLICY = KEYS.flag(
                     "acl.enable_key_list_policy", false, "ACLEnableKeyListPolicy")

@@ -53,6 +53,11 @@ public final class AllKeys {
         return keysOf(List.of(LegacyKeys.RENAMED, LegacyKeys.RENAMED_UI));
     }
 
+    /** Returns whether a setting has an effect, as opposed to being ignored or rejected. */
+    public static boolean isSupported(Key<?> key) {
+        return SUPPORTED.stream().anyMatch(group -> group.keys().contains(key));
+    }
+
     private static List<Key<?>> keysOf(List<KeyGroup> groups) {
         List<Key<?>> keys = new ArrayList<>();
         for (KeyGroup group : groups) {

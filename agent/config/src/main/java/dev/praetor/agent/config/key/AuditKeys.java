@@ -20,6 +20,7 @@ public final class AuditKeys {
     public static final Key<String> MODE =
             KEYS.text("audit.sink[].mode", "0600").doc("Octal permissions of the file.");
     public static final Key<Duration> ROTATE_DURATION = KEYS.duration("audit.sink[].rotate_duration", ofHours(24))
+            .nonPositive(NonPositive.ONLY_ZERO)
             .doc("Age at which the file is rotated. 0 means no limit.");
     public static final Key<Long> ROTATE_BYTES =
             KEYS.number("audit.sink[].rotate_bytes", 0).doc("Size at which the file is rotated. 0 means no limit.");

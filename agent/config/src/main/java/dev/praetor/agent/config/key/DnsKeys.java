@@ -26,11 +26,13 @@ public final class DnsKeys {
             .doc("Order in which recursors are tried: `sequential` or `random`.");
     public static final Key<Duration> RECURSOR_TIMEOUT = RELOADABLE
             .duration("dns_config.recursor_timeout", ofSeconds(2), "DNSRecursorTimeout")
-            .doc("Timeout for each recursor.");
+            .nonPositive(NonPositive.DEFAULT)
+            .doc("Timeout for each recursor. 0 selects the default.");
     public static final Key<Boolean> ALLOW_STALE =
             RELOADABLE.flag("dns_config.allow_stale", true, "DNSAllowStale").doc("Lets followers serve lookups.");
     public static final Key<Duration> MAX_STALE = RELOADABLE
             .duration("dns_config.max_stale", ofDays(3650), "DNSMaxStale")
+            .nonPositive(NonPositive.ZERO)
             .doc("Maximum age of a stale result.");
     public static final Key<Duration> NODE_TTL =
             RELOADABLE.duration("dns_config.node_ttl", ZERO, "DNSNodeTTL").doc("TTL of node records.");
@@ -59,6 +61,7 @@ public final class DnsKeys {
             RELOADABLE.flag("dns_config.use_cache", false, "DNSUseCache").doc("Serves lookups from the agent cache.");
     public static final Key<Duration> CACHE_MAX_AGE = RELOADABLE
             .duration("dns_config.cache_max_age", ZERO, "DNSCacheMaxAge")
+            .nonPositive(NonPositive.ZERO)
             .doc("Maximum age of a cached result. 0 means no limit.");
     public static final Key<Long> SOA_REFRESH =
             RELOADABLE.unsigned("dns_config.soa.refresh", 3600).doc("SOA refresh interval, in seconds.");

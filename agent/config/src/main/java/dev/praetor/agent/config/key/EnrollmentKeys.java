@@ -88,10 +88,13 @@ public final class EnrollmentKeys {
                     STATIC + "claim_assertions", List.of(), "AutoConfig.Authorizer.ClaimAssertions")
             .doc("Selectors that an intro token must satisfy. `${node}` is the requested node name.");
     public static final Key<Duration> EXPIRATION_LEEWAY = KEYS.duration(STATIC + "expiration_leeway", ZERO)
+            .nonPositive(NonPositive.UNCHANGED)
             .doc("Tolerance for the `exp` claim. 0 selects the JWT auth method's default.");
     public static final Key<Duration> NOT_BEFORE_LEEWAY = KEYS.duration(STATIC + "not_before_leeway", ZERO)
+            .nonPositive(NonPositive.UNCHANGED)
             .doc("Tolerance for the `nbf` claim. 0 selects the JWT auth method's default.");
     public static final Key<Duration> CLOCK_SKEW_LEEWAY = KEYS.duration(STATIC + "clock_skew_leeway", ZERO)
+            .nonPositive(NonPositive.UNCHANGED)
             .doc("Tolerance for all time claims. 0 selects the JWT auth method's default.");
 
     private EnrollmentKeys() {}

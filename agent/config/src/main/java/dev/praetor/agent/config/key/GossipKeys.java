@@ -18,10 +18,12 @@ public final class GossipKeys {
             .doc("Addresses or cloud auto-join entries for joining the WAN pool.");
     public static final Key<Duration> RETRY_INTERVAL = KEYS.duration(
                     "retry_interval", ofSeconds(30), "RetryJoinIntervalLAN")
-            .doc("Delay between LAN join attempts.");
+            .nonPositive(NonPositive.ZERO)
+            .doc("Delay between LAN join attempts. 0 means 1s.");
     public static final Key<Duration> RETRY_INTERVAL_WAN = KEYS.duration(
                     "retry_interval_wan", ofSeconds(30), "RetryJoinIntervalWAN")
-            .doc("Delay between WAN join attempts.");
+            .nonPositive(NonPositive.ZERO)
+            .doc("Delay between WAN join attempts. 0 means 1s.");
     public static final Key<Integer> RETRY_MAX = KEYS.integer("retry_max", 0, "RetryJoinMaxAttemptsLAN")
             .doc("LAN join retries before the agent exits. 0 means no limit.");
     public static final Key<Integer> RETRY_MAX_WAN = KEYS.integer("retry_max_wan", 0, "RetryJoinMaxAttemptsWAN")
@@ -81,7 +83,8 @@ public final class GossipKeys {
             gossipInterval = keys.duration(
                             block + "gossip_interval", defaults.gossipInterval(), field + "GossipInterval")
                     .inDev(dev.gossipInterval())
-                    .doc("Interval between gossip rounds.");
+                    .nonPositive(NonPositive.ZERO)
+                    .doc("Interval between gossip rounds. With 0, messages travel only with probes and full syncs.");
             gossipNodes = keys.integer(block + "gossip_nodes", defaults.gossipNodes(), field + "GossipNodes")
                     .doc("Members to contact in each round.");
             retransmitMultiplier = keys.integer(
@@ -89,9 +92,11 @@ public final class GossipKeys {
                     .doc("Scales how often a message is repeated.");
             probeInterval = keys.duration(block + "probe_interval", defaults.probeInterval(), field + "ProbeInterval")
                     .inDev(dev.probeInterval())
-                    .doc("Interval between failure probes.");
+                    .nonPositive(NonPositive.ZERO)
+                    .doc("Interval between failure probes. With 0, this agent probes no members.");
             probeTimeout = keys.duration(block + "probe_timeout", defaults.probeTimeout(), field + "ProbeTimeout")
                     .inDev(dev.probeTimeout())
+                    .nonPositive(NonPositive.ZERO)
                     .doc("Time to wait for the response to a probe.");
             suspicionMultiplier = keys.integer(
                             block + "suspicion_mult", defaults.suspicionMultiplier(), field + "SuspicionMult")

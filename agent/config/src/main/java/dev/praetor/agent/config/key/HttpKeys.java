@@ -31,21 +31,27 @@ public final class HttpKeys {
             .doc("Serves `?cached` requests from the agent cache.");
     public static final Key<Duration> READ_HEADER_TIMEOUT = RELOADABLE
             .duration("http_config.read_header_timeout", ZERO)
+            .nonPositive(NonPositive.ZERO)
             .doc("[Timeout](#http-timeouts) for receiving a request's headers.");
     public static final Key<Duration> READ_TIMEOUT = RELOADABLE
             .duration("http_config.read_timeout", ZERO)
+            .nonPositive(NonPositive.ZERO)
             .doc("Timeout for receiving a whole request, including a snapshot upload.");
     public static final Key<Duration> WRITE_TIMEOUT = RELOADABLE
             .duration("http_config.write_timeout", ZERO)
+            .nonPositive(NonPositive.ZERO)
             .doc("Timeout from the request's headers to the end of the response.");
-    public static final Key<Duration> IDLE_TIMEOUT =
-            RELOADABLE.duration("http_config.idle_timeout", ZERO).doc("Timeout between two requests on a connection.");
+    public static final Key<Duration> IDLE_TIMEOUT = RELOADABLE
+            .duration("http_config.idle_timeout", ZERO)
+            .nonPositive(NonPositive.ZERO)
+            .doc("Timeout between two requests on a connection.");
     public static final Key<Integer> MAX_CONNS_PER_CLIENT = RELOADABLE
             .integer("limits.http_max_conns_per_client", 200, "HTTPMaxConnsPerClient")
             .doc("HTTP connections per address. 0 means no limit.");
     public static final Key<Duration> HTTPS_HANDSHAKE_TIMEOUT = KEYS.duration(
                     "limits.https_handshake_timeout", ofSeconds(5), "HTTPSHandshakeTimeout")
-            .doc("Timeout for the TLS handshake.");
+            .nonPositive(NonPositive.ZERO)
+            .doc("Timeout for the TLS handshake. 0 means no limit.");
     public static final Key<Long> KV_MAX_VALUE_SIZE = RELOADABLE
             .unsigned("limits.kv_max_value_size", 524_288, "KVMaxValueSize")
             .scope(Scope.AGREE)
@@ -64,6 +70,7 @@ public final class HttpKeys {
             .doc("Longest wait time of a blocking query.");
     public static final Key<Duration> DISCOVERY_MAX_STALE = RELOADABLE
             .duration("discovery_max_stale", ZERO, "DiscoveryMaxStale")
+            .nonPositive(NonPositive.ZERO)
             .doc("If positive, discovery requests default to stale reads of at most this age.");
     public static final Key<Boolean> DISABLE_UNPRINTABLE_FILTER = RELOADABLE
             .flag("disable_http_unprintable_char_filter", false, "DisableHTTPUnprintableCharFilter")

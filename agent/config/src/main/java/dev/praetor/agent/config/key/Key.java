@@ -20,6 +20,7 @@ public final class Key<T> {
     private String seedAdvice = "";
     private boolean secret;
     private String description = "";
+    private NonPositive nonPositive = NonPositive.UNCHANGED;
     private @Nullable T devDefault;
     private @Nullable T serverDefault;
     private @Nullable String alias;
@@ -69,6 +70,16 @@ public final class Key<T> {
 
     Key<T> onServers(T value) {
         serverDefault = value;
+        return this;
+    }
+
+    /** For a duration, the meaning of zero and negative values. */
+    public NonPositive nonPositive() {
+        return nonPositive;
+    }
+
+    Key<T> nonPositive(NonPositive value) {
+        nonPositive = value;
         return this;
     }
 

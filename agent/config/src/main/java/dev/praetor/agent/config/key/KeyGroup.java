@@ -72,7 +72,8 @@ public final class KeyGroup {
     }
 
     Key<Duration> duration(String name, Duration defaultValue, String... debugFields) {
-        return add(name, Kind.DURATION, defaultValue, debugFields);
+        return add(name, Kind.DURATION, defaultValue, debugFields)
+                .nonPositive(defaultValue.isZero() ? NonPositive.ONLY_ZERO : NonPositive.REJECTED);
     }
 
     Key<List<String>> strings(String name, List<String> defaultValue, String... debugFields) {

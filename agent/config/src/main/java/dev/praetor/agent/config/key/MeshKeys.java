@@ -31,6 +31,7 @@ public final class MeshKeys {
     public static final Key<Duration> PRIMARY_GATEWAYS_INTERVAL = KEYS.duration(
                     "primary_gateways_interval", ofSeconds(30), "PrimaryGatewaysInterval")
             .scope(Scope.LOCAL)
+            .nonPositive(NonPositive.DEFAULT)
             .doc("Delay between joins through `primary_gateways`, unless `retry_interval_wan` is shorter.");
     public static final Key<Boolean> PEERING_ENABLED =
             KEYS.flag("peering.enabled", true, "PeeringEnabled").doc("Enables cluster peering.");

@@ -26,16 +26,16 @@ public final class NetworkKeys {
             KEYS.text("addresses.grpc_tls", "").doc("Overrides `client_addr` for gRPC with TLS.");
     public static final Key<String> ADVERTISE_ADDR = KEYS.text("advertise_addr", "")
             .doc("Address that other members connect to. Defaults to the bind address or the private IP.");
-    public static final Key<String> ADVERTISE_ADDR_IPV4 =
-            KEYS.text("advertise_addr_ipv4", "").doc("IPv4 fallback for `advertise_addr`.");
-    public static final Key<String> ADVERTISE_ADDR_IPV6 =
-            KEYS.text("advertise_addr_ipv6", "").doc("IPv6 fallback for `advertise_addr`.");
+    public static final Key<String> ADVERTISE_ADDR_IPV4 = KEYS.text("advertise_addr_ipv4", "")
+            .doc("The node's tagged address `lan_ipv4`, which DNS returns in A records.");
+    public static final Key<String> ADVERTISE_ADDR_IPV6 = KEYS.text("advertise_addr_ipv6", "")
+            .doc("The node's tagged address `lan_ipv6`, which DNS returns in AAAA records.");
     public static final Key<String> ADVERTISE_ADDR_WAN = KEYS.text("advertise_addr_wan", "")
             .doc("Address that other datacenters connect to. Defaults to `advertise_addr`.");
     public static final Key<String> ADVERTISE_ADDR_WAN_IPV4 =
-            KEYS.text("advertise_addr_wan_ipv4", "").doc("IPv4 fallback for `advertise_addr_wan`.");
+            KEYS.text("advertise_addr_wan_ipv4", "").doc("The node's tagged address `wan_ipv4`.");
     public static final Key<String> ADVERTISE_ADDR_WAN_IPV6 =
-            KEYS.text("advertise_addr_wan_ipv6", "").doc("IPv6 fallback for `advertise_addr_wan`.");
+            KEYS.text("advertise_addr_wan_ipv6", "").doc("The node's tagged address `wan_ipv6`.");
     public static final Key<Map<String, String>> TAGGED_ADDRESSES =
             KEYS.pairs("tagged_addresses").doc("Additional node addresses, by tag.");
     public static final Key<Boolean> TRANSLATE_WAN_ADDRS = RELOADABLE

@@ -17,10 +17,12 @@ public final class RpcKeys {
             RELOADABLE.number("limits.rpc_max_burst", 1000, "RPCMaxBurst").doc("Burst size for `limits.rpc_rate`.");
     public static final Key<Duration> CLIENT_TIMEOUT = RELOADABLE
             .duration("limits.rpc_client_timeout", ofSeconds(60), "RPCClientTimeout")
-            .doc("Timeout for RPCs to servers.");
+            .nonPositive(NonPositive.ZERO)
+            .doc("Timeout for RPCs to servers. 0 means no limit.");
     public static final Key<Duration> HANDSHAKE_TIMEOUT = RELOADABLE
             .duration("limits.rpc_handshake_timeout", ofSeconds(5), "RPCHandshakeTimeout")
-            .doc("Time for a connection to the server port to select its protocol.");
+            .nonPositive(NonPositive.ZERO)
+            .doc("Time for a connection to the server port to select its protocol. 0 means no limit.");
     public static final Key<Integer> MAX_CONNS_PER_CLIENT = RELOADABLE
             .integer("limits.rpc_max_conns_per_client", 100, "RPCMaxConnsPerClient")
             .doc("Connections to the server port per address. 0 means no limit.");
@@ -38,6 +40,7 @@ public final class RpcKeys {
             .doc("Writes per second per server. A negative rate means no limit.");
     public static final Key<Duration> HOLD_TIMEOUT = KEYS.duration(
                     "performance.rpc_hold_timeout", ofSeconds(7), "RPCHoldTimeout")
+            .nonPositive(NonPositive.ZERO)
             .doc("Time for which a request waits for a leader.");
     public static final Key<Duration> GRPC_KEEPALIVE_INTERVAL = KEYS.duration(
                     "performance.grpc_keepalive_interval", ofSeconds(30), "GRPCKeepaliveInterval")

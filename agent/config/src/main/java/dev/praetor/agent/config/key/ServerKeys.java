@@ -37,6 +37,7 @@ public final class ServerKeys {
             .scope(Scope.LOCAL)
             .doc("Longest downtime after which a server may rejoin. At least 6h.");
     public static final Key<Duration> SESSION_TTL_MIN = KEYS.duration("session_ttl_min", ofSeconds(10), "SessionTTLMin")
+            .nonPositive(NonPositive.ZERO)
             .doc("Shortest TTL that a session may have.");
     public static final Key<Integer> RAFT_MULTIPLIER = RELOADABLE
             .integer("performance.raft_multiplier", 5)
@@ -45,13 +46,15 @@ public final class ServerKeys {
     public static final Key<Duration> LEAVE_DRAIN_TIME = KEYS.duration(
                     "performance.leave_drain_time", ofSeconds(5), "LeaveDrainTime")
             .scope(Scope.LOCAL)
+            .nonPositive(NonPositive.ZERO)
             .doc("Time for which a leaving server keeps serving requests.");
     public static final Key<Integer> RAFT_PROTOCOL =
             KEYS.integer("raft_protocol", 3, "RaftProtocol").doc("Must be 3.");
     public static final Key<Duration> RAFT_SNAPSHOT_INTERVAL = RELOADABLE
             .duration("raft_snapshot_interval", ofSeconds(30), "RaftSnapshotInterval")
             .scope(Scope.LOCAL)
-            .doc("Interval between checks of `raft_snapshot_threshold`.");
+            .nonPositive(NonPositive.DEFAULT)
+            .doc("Interval between checks of `raft_snapshot_threshold`. 0 selects the default.");
     public static final Key<Long> RAFT_SNAPSHOT_THRESHOLD = RELOADABLE
             .number("raft_snapshot_threshold", 16_384, "RaftSnapshotThreshold")
             .scope(Scope.LOCAL)
@@ -69,6 +72,7 @@ public final class ServerKeys {
                     AUTOPILOT.lastContactThreshold(),
                     "AutopilotLastContactThreshold")
             .seed(SET_AUTOPILOT)
+            .nonPositive(NonPositive.ZERO)
             .doc("Time without leader contact after which a server is unhealthy.");
     public static final Key<Long> MAX_TRAILING_LOGS = KEYS.number(
                     "autopilot.max_trailing_logs", AUTOPILOT.maxTrailingLogs(), "AutopilotMaxTrailingLogs")
@@ -83,6 +87,7 @@ public final class ServerKeys {
                     AUTOPILOT.serverStabilizationTime(),
                     "AutopilotServerStabilizationTime")
             .seed(SET_AUTOPILOT)
+            .nonPositive(NonPositive.ZERO)
             .doc("Time for which a new server must be healthy before it votes.");
     public static final Key<String> REDUNDANCY_ZONE_TAG = KEYS.text(
                     "autopilot.redundancy_zone_tag", "", "AutopilotRedundancyZoneTag")
@@ -90,6 +95,7 @@ public final class ServerKeys {
             .doc("The `node_meta` key that names a server's [redundancy zone](../redundancy.md).");
     public static final Key<Duration> FAILED_NODE_AFTER = RELOADABLE
             .duration("cleanup.failed_node_after", CleanupSettings.DEFAULT.failedNodeAfter())
+            .nonPositive(NonPositive.ONLY_ZERO)
             .doc("Time after which the leader removes a failed client agent. At least 5s, or 0s to disable cleanup.");
     public static final Key<Double> MAX_FAILED_SHARE = RELOADABLE
             .decimal("cleanup.max_failed_share", CleanupSettings.DEFAULT.maxFailedShare())

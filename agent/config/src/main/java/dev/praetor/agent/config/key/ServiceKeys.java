@@ -25,6 +25,7 @@ public final class ServiceKeys {
     public static final Key<Duration> CHECK_UPDATE_INTERVAL = KEYS.duration(
                     "check_update_interval", ofMinutes(5), "CheckUpdateInterval")
             .scope(Scope.AGREE)
+            .nonPositive(NonPositive.ZERO)
             .doc("Delay before syncing a check when only its output has changed.");
     public static final Key<Integer> CHECK_OUTPUT_MAX_SIZE = KEYS.integer(
                     "check_output_max_size", 4096, "CheckOutputMaxSize")

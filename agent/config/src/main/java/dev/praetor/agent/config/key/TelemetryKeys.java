@@ -28,6 +28,7 @@ public final class TelemetryKeys {
             .doc("Adds [host metrics](#host-metrics).");
     public static final Key<Duration> PROMETHEUS_RETENTION_TIME = KEYS.duration(
                     "telemetry.prometheus_retention_time", ZERO, "Telemetry.PrometheusOpts.Expiration")
+            .nonPositive(NonPositive.ZERO)
             .doc("Time to keep an idle Prometheus series. A positive value enables the format.");
     public static final Key<String> STATSD_ADDRESS = KEYS.text("telemetry.statsd_address", "", "Telemetry.StatsdAddr")
             .doc("`host:port` of a StatsD server (UDP).");
