@@ -1,19 +1,29 @@
 package dev.praetor.check;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.ongres.scram.client.ScramClient;
 import com.ongres.scram.common.StringPreparation;
 import com.ongres.scram.common.exception.ScramException;
 import dev.praetor.check.PostgresWire.Message;
 import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import java.util.List;
 
-/** One PostgreSQL session, which logs in and ends without a query. Owned by the probing thread. */
+/**
+ * One PostgreSQL session, which logs in and queries the server's role. The login alone proves nothing: a pooler such as
+ * PgBouncer completes it from cached parameters, even while the database is down. Owned by the probing thread.
+ */
 final class PostgresLogin {
 
     /** Bounds the CPU time that a server can demand. PostgreSQL's default is 4,096. */
     static final int MAX_SCRAM_ITERATIONS = 100_000;
 
     private static final String SCRAM_SHA_256 = "SCRAM-SHA-256";
+
+    private static final int MD5_SALT_BYTES = 4;
 
     private static final int AUTH_OK = 0;
     private static final int AUTH_PASSWORD = 3;
@@ -24,26 +34,63 @@ final class PostgresLogin {
 
     private final PostgresWire wire;
     private final PostgresUrl url;
+    private final boolean needsRole;
 
-    PostgresLogin(PostgresWire wire, PostgresUrl url) {
+    /** Without {@code needsRole}, a database that does not support the query passes too. */
+    PostgresLogin(PostgresWire wire, PostgresUrl url, boolean needsRole) {
+        this.needsRole = needsRole;
         this.wire = wire;
         this.url = url;
     }
 
-    /** Runs the session, and returns the {@code in_hot_standby} parameter, or an empty string if it is missing. */
+    /**
+     * Runs the session, and returns {@code primary}, {@code replica}, or an empty string if the role is unknown.
+     *
+     * @throws PostgresWire.Refusal if the server rejects the login or the query
+     */
     String run() throws IOException {
         wire.sendStartup(url.user(), url.database());
         authenticate();
-        String standby = "";
         // Until ReadyForQuery, the server can still refuse, for example because the database does not exist.
-        for (Message message = wire.receive(); message.type() != 'Z'; message = wire.receive()) {
-            List<String> parameter = message.type() == 'S' ? message.readStrings() : List.of();
-            if (parameter.size() > 1 && parameter.getFirst().equals("in_hot_standby")) {
-                standby = parameter.get(1);
+        skipUntilReady();
+        wire.sendQuery("SELECT pg_is_in_recovery()");
+        String role;
+        try {
+            role = receiveRole();
+        } catch (PostgresWire.Refusal refusal) {
+            if (needsRole || !refusal.isUnsupportedQuery()) {
+                throw refusal;
             }
+            role = "";
         }
+        // A pooler discards its connection to the database if a client leaves during a query.
+        skipUntilReady();
         wire.sendTerminate();
-        return standby;
+        return role;
+    }
+
+    private void skipUntilReady() throws IOException {
+        Message message;
+        do {
+            message = wire.receive();
+        } while (message.type() != 'Z');
+    }
+
+    private String receiveRole() throws IOException {
+        Message row = wire.receive();
+        while (row.type() != 'D') {
+            if (row.type() == 'Z') {
+                throw PostgresWire.invalidResponse();
+            }
+            row = wire.receive();
+        }
+        // The number of columns and the length of the first precede its text.
+        row.readBytes(Short.BYTES + Integer.BYTES);
+        return switch (row.readText()) {
+            case "f" -> "primary";
+            case "t" -> "replica";
+            default -> throw PostgresWire.invalidResponse();
+        };
     }
 
     private void authenticate() throws IOException {
@@ -55,10 +102,24 @@ final class PostgresLogin {
         switch (method) {
             case AUTH_PASSWORD -> wire.sendPassword(password());
             case AUTH_SASL -> scram(request.readStrings());
-            case AUTH_MD5 -> throw unsupported("MD5");
+            case AUTH_MD5 -> wire.sendPassword(md5Password(request.readBytes(MD5_SALT_BYTES)));
             default -> throw unsupported("type " + method);
         }
         expect(AUTH_OK);
+    }
+
+    private String md5Password(byte[] salt) throws IOException {
+        return "md5" + md5(md5(password(), url.user().getBytes(UTF_8)), salt);
+    }
+
+    private static String md5(String text, byte[] salt) throws IOException {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("MD5");
+            digest.update(text.getBytes(UTF_8));
+            return HexFormat.of().formatHex(digest.digest(salt));
+        } catch (NoSuchAlgorithmException disabled) {
+            throw new IOException("the server requires MD5 authentication, which this Java runtime disables", disabled);
+        }
     }
 
     private void scram(List<String> mechanisms) throws IOException {
@@ -114,6 +175,6 @@ final class PostgresLogin {
 
     private static IOException unsupported(String method) {
         return new IOException("the server requires " + method
-                + " authentication, which checks do not support; use scram-sha-256, password or trust");
+                + " authentication, which checks do not support; use scram-sha-256, md5, password or trust");
     }
 }

@@ -52,7 +52,7 @@ final class PostgresProber implements Prober {
         }
     }
 
-    /** Logs in as {@code sslmode} prescribes, and returns {@code in_hot_standby}. */
+    /** Logs in as {@code sslmode} prescribes, and returns the server's role. */
     private String connect(PostgresUrl url, Deadline deadline) throws IOException {
         Socket socket = dialer.connect(url.address(), deadline);
         SslMode mode = url.sslMode();
@@ -85,24 +85,16 @@ final class PostgresProber implements Prober {
         }
     }
 
-    private static String logIn(Socket socket, PostgresUrl url) throws IOException {
+    private String logIn(Socket socket, PostgresUrl url) throws IOException {
         var wire = new PostgresWire(new BufferedInputStream(socket.getInputStream()), socket.getOutputStream());
-        return new PostgresLogin(wire, url).run();
+        return new PostgresLogin(wire, url, !probe.role().isEmpty()).run();
     }
 
-    private CheckResult compareRole(String inHotStandby) {
-        String role = switch (inHotStandby) {
-            case "off" -> "primary";
-            case "on" -> "replica";
-            default -> "";
-        };
+    private CheckResult compareRole(String role) {
         if (probe.role().isEmpty() || probe.role().equals(role)) {
             return CheckResult.passing(role.isEmpty() ? "Success" : "Success (" + role + ")");
         }
-        return CheckResult.critical(
-                role.isEmpty()
-                        ? "the server does not report in_hot_standby; Role needs PostgreSQL 14 or later"
-                        : "wrong role: the server is a " + role);
+        return CheckResult.critical("wrong role: the server is a " + role);
     }
 
     private static String describe(IOException failure, String password) {

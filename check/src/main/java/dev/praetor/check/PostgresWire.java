@@ -28,6 +28,15 @@ final class PostgresWire {
             return body.getInt();
         }
 
+        byte[] readBytes(int length) throws IOException {
+            if (body.remaining() < length) {
+                throw invalidResponse();
+            }
+            byte[] bytes = new byte[length];
+            body.get(bytes);
+            return bytes;
+        }
+
         String readText() {
             return UTF_8.decode(body).toString();
         }
@@ -53,6 +62,13 @@ final class PostgresWire {
         /** Whether the refusal may come from a {@code pg_hba.conf} rule, as opposed to a wrong password. */
         boolean isUnauthorized() {
             return sqlState.equals("28000");
+        }
+
+        /** Whether a database rejected the query itself, as opposed to a pooler that cannot reach the database. */
+        boolean isUnsupportedQuery() {
+            return sqlState.equals("42883") // undefined_function
+                    || sqlState.equals("42501") // insufficient_privilege
+                    || sqlState.equals("0A000"); // feature_not_supported
         }
 
         private static String field(List<String> fields, String type) {
@@ -113,6 +129,11 @@ final class PostgresWire {
 
     void sendSaslResponse(String message) throws IOException {
         send('p', message.getBytes(UTF_8));
+    }
+
+    /** Uses the simple protocol, which works with every pooling mode because it prepares no statement. */
+    void sendQuery(String sql) throws IOException {
+        send('Q', strings(sql));
     }
 
     void sendTerminate() throws IOException {

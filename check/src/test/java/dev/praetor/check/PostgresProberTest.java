@@ -44,23 +44,50 @@ class PostgresProberTest {
     }
 
     @Test
-    void sendsOnlyStartupAndTerminate() throws Exception {
-        assertThat(probe("disable", "replica", ACCEPTED + message('N', "Mnote\0\0") + STANDBY + READY))
+    void sendsOneQuery() throws Exception {
+        assertThat(probe("disable", "replica", ACCEPTED + message('N', "Mnote\0\0") + READY + result("t")))
                 .isEqualTo("passing Success (replica)");
         assertThat(received.substring(8))
-                .isEqualTo("user\0u\0database\0db\0application_name\0praetor-check\0\0" + message('X', ""));
+                .isEqualTo("user\0u\0database\0db\0application_name\0praetor-check\0\0"
+                        + message('Q', "SELECT pg_is_in_recovery()\0")
+                        + message('X', ""));
     }
 
     @Test
-    void missingParameterFailsOnlyACheckWithARole() throws Exception {
-        assertThat(probe("disable", "", ACCEPTED + READY)).isEqualTo("passing Success");
-        assertThat(probe("disable", "primary", ACCEPTED + READY))
-                .startsWith("critical the server does not report in_hot_standby");
+    void ignoresTheRoleThatAPoolerHasCached() throws Exception {
+        assertThat(probe("disable", "replica", ACCEPTED + STANDBY + READY + result("f")))
+                .isEqualTo("critical wrong role: the server is a primary");
+    }
+
+    @Test
+    void poolerWithoutItsDatabaseIsCritical() throws Exception {
+        assertThat(probe("disable", "", ACCEPTED + READY + message('E', "SFATAL\0C08P01\0Mserver is down\0\0")))
+                .isEqualTo("critical FATAL: server is down (SQLSTATE 08P01)");
+    }
+
+    @Test
+    void missingFunctionFailsOnlyACheckWithARole() throws Exception {
+        String response = ACCEPTED + READY + message('E', "SERROR\0C42883\0Mno such function\0\0") + READY;
+        assertThat(probe("disable", "", response)).isEqualTo("passing Success");
+        assertThat(probe("disable", "primary", response)).startsWith("critical ERROR: no such function");
+    }
+
+    @Test
+    void resultMustBeABoolean() throws Exception {
+        assertThat(probe("disable", "", ACCEPTED + READY + READY)).contains("does not follow");
+        assertThat(probe("disable", "", ACCEPTED + READY + result("x"))).contains("does not follow");
+    }
+
+    @Test
+    void hashesThePasswordForMd5() throws Exception {
+        assertThat(probe("disable", "", authentication(5, "salt") + ACCEPTED + READY + result("f")))
+                .isEqualTo("passing Success (primary)");
+        assertThat(received).contains(message('p', "md5f6dffa14399c8a7b1f3f74bacabd6a66\0"));
     }
 
     @Test
     void onlyPreferAcceptsAServerWithoutTls() throws Exception {
-        assertThat(probe("prefer", "", "N" + ACCEPTED + READY)).isEqualTo("passing Success");
+        assertThat(probe("prefer", "", "N" + ACCEPTED + READY + result("f"))).isEqualTo("passing Success (primary)");
         assertThat(probe("require", "", "N")).startsWith("critical the server does not support TLS");
         assertThat(probe("verify-full", "", "N")).startsWith("critical the server does not support TLS");
         assertThat(received).hasSize(8);
@@ -117,7 +144,12 @@ class PostgresProberTest {
     @Test
     void mutatedResponsesFailOnlyWithIoExceptions() {
         Random random = new Random(Seed.VALUE);
-        String login = authentication(3, "") + ACCEPTED + STANDBY + message('E', "SFATAL\0C3D000\0Mno\0\0");
+        String login = authentication(5, "salt")
+                + ACCEPTED
+                + STANDBY
+                + READY
+                + result("t")
+                + message('E', "SFATAL\0C3D000\0Mno\0\0");
         for (int run = 0; run < 2_000; run++) {
             Throwable failure = catchThrowable(() -> logIn(stream(mutate(login, random)), new ByteArrayOutputStream()));
             if (failure != null) {
@@ -179,7 +211,15 @@ class PostgresProberTest {
     }
 
     private static void logIn(InputStream in, ByteArrayOutputStream out) throws IOException {
-        new PostgresLogin(new PostgresWire(in, out), PostgresUrl.parse("postgres://u:s3cret@127.0.0.1")).run();
+        new PostgresLogin(new PostgresWire(in, out), PostgresUrl.parse("postgres://u:s3cret@127.0.0.1"), true).run();
+    }
+
+    /** The response to a query with one value. */
+    private static String result(String value) {
+        return message('T', "")
+                + message('D', "\0\1" + integer(value.length()) + value)
+                + message('C', "SELECT 1\0")
+                + READY;
     }
 
     private static String challenge(String nonce, int iterations) {

@@ -47,7 +47,8 @@ class ExtendedChecksTest {
         scram@127.0.0.1/postgres                             | critical | the URL has none
         scram:s3cret@127.0.0.1/missing                       | critical | does not exist (SQLSTATE 3D000)
         unicode:s3cret%40%E2%85%A8@127.0.0.1/postgres        | passing  | Success
-        legacy:s3cret@127.0.0.1/postgres                     | critical | requires MD5 authentication
+        legacy:s3cret@127.0.0.1/postgres                     | passing  | Success (primary)
+        legacy:s3cret2@127.0.0.1/postgres                    | critical | password authentication failed
         stranger@127.0.0.1/postgres                          | critical | no pg_hba.conf entry
         tls:s3cret@127.0.0.1/postgres?sslmode=disable        | critical | no encryption
         tls:s3cret@127.0.0.1/postgres                        | passing  | Success
@@ -127,7 +128,10 @@ class ExtendedChecksTest {
             }
             assertNothingShowsTheFields(agent);
         }
-        assertThat(Files.readString(database.resolve("log"))).doesNotContain("statement:");
+        assertThat(Files.readAllLines(database.resolve("log")))
+                .filteredOn(line -> line.contains("statement:"))
+                .isNotEmpty()
+                .allMatch(line -> line.endsWith("SELECT pg_is_in_recovery()"));
     }
 
     @Test

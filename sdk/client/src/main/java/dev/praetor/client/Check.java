@@ -300,7 +300,6 @@ public final class Check {
 
     /**
      * Makes a PostgreSQL check critical while the server has the other role. The instance stays registered meanwhile.
-     * Needs PostgreSQL 14 or later.
      *
      * @param role the required role
      * @return a modified copy

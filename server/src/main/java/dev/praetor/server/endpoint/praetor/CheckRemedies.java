@@ -57,7 +57,8 @@ final class CheckRemedies {
             case "udp" -> "The target must accept UDP datagrams" + intervalSuffix(check);
             case "h2ping" -> "The target must respond to HTTP/2 pings" + intervalSuffix(check);
             case "postgresql" ->
-                "The database must accept the login and have the check's Role, if it has one" + intervalSuffix(check);
+                "The database must accept the login, respond to a query and have the check's Role, if it has one"
+                        + intervalSuffix(check);
             case "grpc" -> "The gRPC health service must report SERVING" + intervalSuffix(check);
             case "script", "docker" -> "The check command must exit with code 0" + intervalSuffix(check);
             case "os_service" -> "The operating system service must be running" + intervalSuffix(check);
