@@ -18,12 +18,12 @@ await put binding-rule '{"AuthMethod": "aws", "BindType": "service", "BindName":
 log_in() {
     rm -f token signer
     praetor login -method=aws -aws-auto-bearer-token -aws-include-entity -aws-sts-endpoint="$MOCK" \
-        -token-sink-file=token >login.log 2>&1
+        -token-sink-file=token "$@" >login.log 2>&1
 }
 
 # Logs in, and checks the key, region and session token that the server presented to STS.
 signs_as() {
-    log_in || fail "no login as $1"
+    log_in "${@:2}" || fail "no login as $1"
     [[ -s token && $(<signer) == "$1" ]] || fail "signed as $(<signer), not as $1"
 }
 
@@ -60,4 +60,48 @@ AWS_REGION=us-east-2 AWS_ACCESS_KEY_ID=VARIABLE AWS_SECRET_ACCESS_KEY=hush signs
 AWS_REGION=us-east-2 AWS_PROFILE=none fails_with 'no AWS credentials found; set -aws-access-key-id'
 echo hush >>.aws/credentials
 AWS_USE_FIPS_ENDPOINT=true AWS_USE_DUALSTACK_ENDPOINT=true signs_as 'DEFAULT eu-west-1 None'
+rm .aws/credentials
+
+# The machine has a role from here on, which must not replace a source that fails.
+export AWS_REGION=us-east-2 AWS_EC2_METADATA_DISABLED=false
+cat >.aws/config <<END
+[profile work]
+aws_access_key_id = WORK
+aws_secret_access_key = hush
+[profile role]
+role_arn = granted
+source_profile = work
+[profile denied]
+role_arn = denied
+credential_source = Ec2InstanceMetadata
+[profile process]
+credential_process = echo '{"Version": 1, "AccessKeyId": "PROCESS", "SecretAccessKey": "hush"}'
+[profile failing]
+credential_process = exit 3
+[profile garbled]
+credential_process = echo hush
+[profile sso]
+sso_session = office
+[profile cycle]
+role_arn = granted
+source_profile = cycle-back
+[profile cycle-back]
+role_arn = granted
+source_profile = cycle
+[profile region-only]
+region = eu-north-1
+END
+AWS_PROFILE=role signs_as 'ASSUMED eu-south-1 by-WORK-in-eu-south-1' -aws-region=eu-south-1
+AWS_PROFILE=process signs_as 'PROCESS us-east-2 None'
+AWS_PROFILE=region-only signs_as 'INSTANCE us-east-2 instance-session'
+AWS_PROFILE=denied fails_with 'profile "denied": STS returned 403 AccessDenied'
+AWS_PROFILE=failing fails_with 'profile "failing": .*exit value (3)'
+AWS_PROFILE=garbled fails_with 'profile "garbled": .*not valid JSON'
+AWS_PROFILE=sso fails_with 'has sso_session, which is not supported'
+AWS_PROFILE=cycle fails_with 'depends on itself'
+AWS_ACCESS_KEY_ID=HALF fails_with 'only one of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY'
+AWS_ROLE_ARN=granted AWS_WEB_IDENTITY_TOKEN_FILE=missing fails_with 'web identity.*cannot read missing'
+AWS_PROFILE=region-only AWS_CONTAINER_CREDENTIALS_FULL_URI=$MOCK/broken fails_with 'from the container role'
+printf '[default]\nhush\n' >.aws/credentials
+AWS_PROFILE=role fails_with 'cannot assume a role: .* line 2'
 echo PASSED

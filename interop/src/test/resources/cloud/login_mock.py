@@ -21,6 +21,13 @@ ROLE = """<GetRoleResponse><GetRoleResult><Role>
 <Arn>arn:aws:iam::123456789012:role/web</Arn><RoleId>ROLEID</RoleId><Path>/</Path>
 </Role></GetRoleResult></GetRoleResponse>"""
 
+ASSUMED = """<AssumeRoleResponse><AssumeRoleResult><Credentials>
+<AccessKeyId>ASSUMED</AccessKeyId><SecretAccessKey>hush</SecretAccessKey>
+<SessionToken>{}</SessionToken><Expiration>2999-01-01T00:00:00Z</Expiration>
+</Credentials></AssumeRoleResult></AssumeRoleResponse>"""
+
+DENIED = "<ErrorResponse><Error><Code>AccessDenied</Code><Message>hush</Message></Error></ErrorResponse>"
+
 
 class Handler(BaseHTTPRequestHandler):
     def do_PUT(self):
@@ -30,15 +37,22 @@ class Handler(BaseHTTPRequestHandler):
         self.respond(json.dumps(CREDENTIALS) if self.path.endswith("/security-credentials/web") else "web")
 
     def do_POST(self):
-        if b"Action=GetRole&RoleName=web&" in self.rfile.read(int(self.headers["Content-Length"])):
+        form = self.rfile.read(int(self.headers["Content-Length"]))
+        if b"Action=GetRole&RoleName=web&" in form:
             self.respond(ROLE)
             return
+        if b"RoleArn=denied" in form:
+            self.respond(DENIED, 403)
+            return
         key, _, region = self.headers["Authorization"].split("Credential=")[1].split("/")[:3]
+        if b"Action=AssumeRole&" in form:
+            self.respond(ASSUMED.format(f"by-{key}-in-{region}"))
+            return
         Path("signer").write_text(f"{key} {region} {self.headers['X-Amz-Security-Token']}")
         self.respond(CALLER)
 
-    def respond(self, body):
-        self.send_response(200)
+    def respond(self, body, status=200):
+        self.send_response(status)
         self.send_header("Content-Type", "text/xml")
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()

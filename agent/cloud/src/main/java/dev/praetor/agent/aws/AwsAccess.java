@@ -1,10 +1,10 @@
 package dev.praetor.agent.aws;
 
 /**
- * How to authenticate to AWS. Empty strings are unset. Without a key or a token file, the SDK's default chain applies.
+ * How to authenticate to AWS. Empty strings are unset. Without a key or a token file, {@link CredentialSources} applies.
  *
- * @param roleArn a role to assume with the key, the web identity token or the default chain
- * @param stsEndpoint the URL of the service that grants the role
+ * @param roleArn a role to assume with the key, the web identity token or the selected source
+ * @param stsEndpoint the URL of the service that grants roles
  */
 public record AwsAccess(
         String accessKeyId,
@@ -15,7 +15,7 @@ public record AwsAccess(
         String webIdentityTokenFile,
         String stsEndpoint) {
 
-    /** Uses a key, or the default chain if the key is empty. */
+    /** Uses a key, or the configured source if the key is empty. */
     public static AwsAccess ofKey(String accessKeyId, String secretAccessKey, String sessionToken) {
         return new AwsAccess(accessKeyId, secretAccessKey, sessionToken, "", "", "", "");
     }

@@ -40,11 +40,13 @@ public final class AwsCaller {
     /**
      * Fetches the credentials, which may block.
      *
-     * @param access a key; if it has none, the SDK's default chain applies
-     * @param remedy ends the error if the chain finds no credentials
+     * @param access a key; if it has none, the environment and the profile decide
+     * @param region the region in which roles are assumed
+     * @param remedy ends the error if there are no credentials
      */
-    public AwsCaller(AwsAccess access, String profile, Clock clock, String remedy) throws IOException {
-        this.credentials = AwsClients.resolve(AwsClients.keyOrDefault(access, profile), remedy);
+    public AwsCaller(AwsAccess access, String profile, String region, Clock clock, String remedy) throws IOException {
+        this.credentials = AwsClients.resolve(
+                AwsClients.keyOrConfigured(access, new Sts(region, access.stsEndpoint(), profile), remedy));
         this.clock = clock;
     }
 

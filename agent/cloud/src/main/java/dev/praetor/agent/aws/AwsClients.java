@@ -1,24 +1,11 @@
 package dev.praetor.agent.aws;
 
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.services.sts.StsClient;
-import software.amazon.awssdk.services.sts.StsClientBuilder;
-import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
-import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
-import software.amazon.awssdk.services.sts.model.AssumeRoleRequest;
 import software.amazon.awssdk.utils.IoUtils;
 
 /** Builds the parts that all AWS SDK clients need. */
@@ -38,72 +25,53 @@ public final class AwsClients {
 
     /** Returns a provider that fetches credentials on first use and renews them when they expire. */
     public static AwsCredentialsProvider credentials(AwsAccess access, String region) throws IOException {
-        if (access.roleArn().isEmpty()) {
-            return keyOrDefault(access, null);
+        String profile = variable("AWS_PROFILE", "AWS_DEFAULT_PROFILE");
+        Sts sts = new Sts(region, access.stsEndpoint(), profile.isEmpty() ? "default" : profile);
+        if (!access.webIdentityTokenFile().isEmpty()) {
+            if (access.roleArn().isEmpty()) {
+                throw new IOException("web_identity_token_file is set without role_arn; set both");
+            }
+            return sts.assumeWithWebIdentity(access.roleArn(), access.roleSessionName(), access.webIdentityTokenFile());
         }
-        String session = access.roleSessionName().isEmpty() ? "praetor" : access.roleSessionName();
-        StsClientBuilder sts = StsClient.builder().httpClient(http()).region(Region.of(region));
-        if (!access.stsEndpoint().isEmpty()) {
-            sts.endpointOverride(URI.create(access.stsEndpoint()));
-        }
-        if (access.webIdentityTokenFile().isEmpty()) {
-            return StsAssumeRoleCredentialsProvider.builder()
-                    .stsClient(
-                            sts.credentialsProvider(keyOrDefault(access, null)).build())
-                    .refreshRequest(AssumeRoleRequest.builder()
-                            .roleArn(access.roleArn())
-                            .roleSessionName(session)
-                            .build())
-                    .build();
-        }
-        return StsWebIdentityTokenFileCredentialsProvider.builder()
-                .stsClient(sts.credentialsProvider(AnonymousCredentialsProvider.create())
-                        .build())
-                .roleArn(access.roleArn())
-                .roleSessionName(session)
-                .webIdentityTokenFile(Path.of(access.webIdentityTokenFile()))
-                .build();
+        // The region of an S3-compatible store may not exist in AWS, so the environment's roles prefer its own.
+        String ownRegion = variable("AWS_REGION", "AWS_DEFAULT_REGION");
+        AwsCredentialsProvider caller = keyOrConfigured(
+                access, ownRegion.isEmpty() ? sts : new Sts(ownRegion, sts.endpoint(), sts.profile()), REMEDY);
+        return access.roleArn().isEmpty()
+                ? caller
+                : sts.assume(Sts.role(access.roleArn(), access.roleSessionName()), caller);
     }
 
     /** Fetches credentials once, which may block. */
     public static AwsCredentials resolve(AwsAccess access, String region) throws IOException {
-        return resolve(credentials(access, region), REMEDY);
+        return resolve(credentials(access, region));
     }
 
-    static AwsCredentials resolve(AwsCredentialsProvider provider, String remedy) throws IOException {
+    static AwsCredentials resolve(AwsCredentialsProvider provider) throws IOException {
         try {
             return provider.resolveCredentials();
         } catch (SdkException failure) {
-            throw new IOException(describe(failure, remedy), failure);
+            throw new IOException(failure.getMessage(), failure);
         } finally {
             IoUtils.closeIfCloseableV2(provider, null);
         }
     }
 
-    /** Returns an error's message. The default credential chain's message is a page long, so it is replaced. */
-    public static String describe(SdkException failure) {
-        return describe(failure, REMEDY);
+    static AwsCredentialsProvider keyOrConfigured(AwsAccess access, Sts sts, String remedy) throws IOException {
+        AwsCredentialsProvider key = CredentialSources.key(
+                access.accessKeyId(),
+                access.secretAccessKey(),
+                access.sessionToken(),
+                "access_key_id and secret_access_key");
+        return key == null ? new ConfiguredCredentials(sts, remedy) : key;
     }
 
-    private static String describe(SdkException failure, String remedy) {
-        String message = String.valueOf(failure.getMessage());
-        return message.startsWith("Unable to load credentials from any")
-                ? "no AWS credentials found; " + remedy
-                : message;
-    }
-
-    static AwsCredentialsProvider keyOrDefault(AwsAccess access, @Nullable String profile) {
-        if (!access.hasKey()) {
-            DefaultCredentialsProvider.Builder chain = DefaultCredentialsProvider.builder();
-            if (profile != null) {
-                chain.profileName(profile).profileFile(SharedProfiles.load());
-            }
-            return chain.build();
-        }
-        return StaticCredentialsProvider.create(
-                access.sessionToken().isEmpty()
-                        ? AwsBasicCredentials.create(access.accessKeyId(), access.secretAccessKey())
-                        : AwsSessionCredentials.create(
-                                access.accessKeyId(), access.secretAccessKey(), access.sessionToken()));
+    /** Returns the first of these environment variables that is not empty, or an empty string. */
+    static String variable(String... names) {
+        return Stream.of(names)
+                .map(name -> System.getenv().getOrDefault(name, "").strip())
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +28,16 @@ final class SharedProfiles {
                 .addFile(read(ProfileFileLocation.credentialsFilePath(), ProfileFile.Type.CREDENTIALS))
                 .addFile(read(ProfileFileLocation.configurationFilePath(), ProfileFile.Type.CONFIGURATION))
                 .build();
+    }
+
+    /** @throws IOException if a file exists but cannot be read, because it may configure another identity */
+    static void requireReadable() throws IOException {
+        for (Path file :
+                List.of(ProfileFileLocation.credentialsFilePath(), ProfileFileLocation.configurationFilePath())) {
+            if (Files.isRegularFile(file) && !Files.isReadable(file)) {
+                throw new IOException("cannot read " + file + "; check its permissions");
+            }
+        }
     }
 
     private static ProfileFile read(Path file, ProfileFile.Type type) {

@@ -144,6 +144,6 @@ final class S3Bucket {
             String code = details == null || details.errorCode() == null ? "" : " " + details.errorCode();
             return new IOException(operation + " returned " + rejected.statusCode() + code);
         }
-        return new IOException(operation + ": " + AwsClients.describe(failure), failure);
+        return new IOException(operation + ": " + failure.getMessage(), failure);
     }
 }

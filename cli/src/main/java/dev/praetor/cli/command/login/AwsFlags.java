@@ -98,9 +98,12 @@ final class AwsFlags {
             AwsSdk.require();
             String profile = profile(terminal);
             AwsRegion sts = AwsRegion.of(region.get(), endpoint.get(), profile, terminal);
+            String customEndpoint =
+                    endpoint.get().isEmpty() ? "" : sts.endpoint().toString();
             AwsCaller caller = new AwsCaller(
-                    AwsAccess.ofKey(keyId.get(), secretKey.get(), sessionToken.get()),
+                    new AwsAccess(keyId.get(), secretKey.get(), sessionToken.get(), "", "", "", customEndpoint),
                     profile,
+                    sts.name(),
                     Clock.systemUTC(),
                     "set -aws-access-key-id and -aws-secret-access-key, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,"
                             + " or AWS_PROFILE, or attach a role");

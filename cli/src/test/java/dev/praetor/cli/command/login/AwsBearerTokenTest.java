@@ -30,7 +30,11 @@ class AwsBearerTokenTest {
     /** Always has a key, so the credential chain does not run. AwsTest covers the chain. */
     private static AwsCaller caller(String sessionToken, Instant now) throws IOException {
         return new AwsCaller(
-                AwsAccess.ofKey("AKIAX", "sec", sessionToken), "default", Clock.fixed(now, ZoneOffset.UTC), "");
+                AwsAccess.ofKey("AKIAX", "sec", sessionToken),
+                "default",
+                "eu-west-1",
+                Clock.fixed(now, ZoneOffset.UTC),
+                "");
     }
 
     private static Terminal terminal(String... variables) {
