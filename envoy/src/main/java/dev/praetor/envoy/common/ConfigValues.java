@@ -40,6 +40,16 @@ public final class ConfigValues {
         return value == null ? null : Duration.ofMillis(value);
     }
 
+    /** Returns zero if the key is absent, or if its value is negative or above the maximum. */
+    int bounded(String key, int max) {
+        int value = read(key, Codecs.INT);
+        if (value < 0 || value > max) {
+            warnings.add("ignoring the proxy config key " + key + ": " + value + " is not between 0 and " + max);
+            return 0;
+        }
+        return value;
+    }
+
     public <T> T read(String key, Codec<T> codec) {
         return Objects.requireNonNullElse(find(key, codec), codec.zero());
     }

@@ -15,8 +15,10 @@ import java.util.List;
  * @param listenerLogs the access logs of listeners
  * @param filterLogs the access logs of TCP proxies and HTTP connection managers
  * @param tracing the tracing settings of HTTP connection managers
+ * @param maxRequestHeadersKb their limit on the headers of a request, in KiB; zero for Envoy's default
  */
-public record ListenerOptions(List<Message> listenerLogs, List<Message> filterLogs, Message tracing) {
+public record ListenerOptions(
+        List<Message> listenerLogs, List<Message> filterLogs, Message tracing, int maxRequestHeadersKb) {
 
     /** Propagates tracing headers, but starts no traces. */
     public static final Message DEFAULT_TRACING = Message.of("random_sampling", Message.EMPTY);
@@ -40,10 +42,14 @@ public record ListenerOptions(List<Message> listenerLogs, List<Message> filterLo
         Message tracing = tracing(settings, manifest);
         AccessLogsConfig logs = proxy.config().accessLogs();
         try {
-            return new ListenerOptions(AccessLogs.forListeners(logs), AccessLogs.forFilters(logs), tracing);
+            return new ListenerOptions(
+                    AccessLogs.forListeners(logs),
+                    AccessLogs.forFilters(logs),
+                    tracing,
+                    settings.maxRequestHeadersKb());
         } catch (EncodingException e) {
             manifest.warn("access logs are disabled: " + e.getMessage());
-            return new ListenerOptions(List.of(), List.of(), tracing);
+            return new ListenerOptions(List.of(), List.of(), tracing, settings.maxRequestHeadersKb());
         }
     }
 
@@ -103,6 +109,7 @@ public record ListenerOptions(List<Message> listenerLogs, List<Message> filterLo
                         .with("http_filters", filters)
                         .with("access_log", filterLogs)
                         .with("tracing", tracing)
+                        .withIf(maxRequestHeadersKb > 0, "max_request_headers_kb", maxRequestHeadersKb)
                         .with("upgrade_configs", List.of(Message.of("upgrade_type", "websocket")))
                         .withIf(HttpProtocols.isHttp2(protocol), "http2_protocol_options", Message.EMPTY)
                         .withAll(fields));

@@ -24,6 +24,7 @@ public record ProxySettings(
         @Nullable Duration localRequestTimeout,
         @Nullable Duration localIdleTimeout,
         int maxInboundConnections,
+        int maxRequestHeadersKb,
         String balanceInboundConnections,
         String publicListenerJson,
         String localClusterJson,
@@ -35,6 +36,9 @@ public record ProxySettings(
         List<String> warnings) {
 
     public static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Envoy rejects a listener with a higher limit. */
+    private static final int MAX_REQUEST_HEADERS_KB = 8192;
 
     public static ProxySettings of(Proxy proxy) {
         ConfigValues values = new ConfigValues(proxy.config().config());
@@ -48,6 +52,7 @@ public record ProxySettings(
                 values.milliseconds("local_request_timeout_ms"),
                 values.milliseconds("local_idle_timeout_ms"),
                 values.read("max_inbound_connections", Codecs.INT),
+                values.bounded("max_request_headers_kb", MAX_REQUEST_HEADERS_KB),
                 values.string("balance_inbound_connections"),
                 values.string(EscapeHatch.PUBLIC_LISTENER.key()),
                 values.string(EscapeHatch.LOCAL_CLUSTER.key()),

@@ -76,6 +76,21 @@ class InboundTest {
     }
 
     @Test
+    void appliesAHeaderLimitThatEnvoyAccepts() {
+        assertThat(listenerWithHeaderLimit("96")).contains("max_request_headers_kb=96");
+        assertThat(listenerWithHeaderLimit("\"8192\"")).contains("max_request_headers_kb=8192");
+        assertThat(List.of("0", "-1", "8193"))
+                .noneMatch(limit -> listenerWithHeaderLimit(limit).contains("max_request_headers_kb"));
+    }
+
+    private static String listenerWithHeaderLimit(String limit) {
+        Scenario scenario = web("\"Config\": {\"protocol\": \"http\", \"max_request_headers_kb\": " + limit + "}");
+        return new ProxyResources(scenario, PROXY)
+                .tree(ResourceType.LISTENER, "public_listener")
+                .toString();
+    }
+
+    @Test
     void jwksTimesKeepTheirUnits() {
         ProxyResources proxy = new ProxyResources(Scenario.load("jwt-cache-duration"), "backend-sidecar-proxy");
         assertThat(proxy.tree(ResourceType.LISTENER, "public_listener").toString())
