@@ -35,7 +35,7 @@ final class HttpActions {
             throw UnavailableException.failed("the rule has no services");
         }
         if (services.size() > 1) {
-            return route(split(reader, services, datacenter), rule.filters())
+            return route(split(reader, HTTPService.withEffectiveWeights(services), datacenter), rule.filters())
                     .withAll(headers(
                             Lists.orEmpty(rule.filters().headers()),
                             Lists.orEmpty(rule.responseFilters().headers())));
@@ -77,9 +77,12 @@ final class HttpActions {
 
     /** A service with a splitter divides its share further. */
     private static Message split(Reader reader, List<HTTPService> services, String datacenter) {
-        double total = services.stream().mapToDouble(HTTPService::weight).sum();
+        double total = services.stream().mapToDouble(HTTPService::share).sum();
         List<Message> clusters = new ArrayList<>();
         for (HTTPService service : services) {
+            if (service.share() == 0) {
+                continue;
+            }
             Message action = forward(reader, service, datacenter);
             List<Message> targets = action.get("cluster") == null
                     ? action.messages("weighted_clusters.clusters")
@@ -90,7 +93,7 @@ final class HttpActions {
             for (Message target : targets) {
                 double weight = ((Number) Objects.requireNonNull(target.get("weight"))).doubleValue();
                 clusters.add(
-                        append(target, headers).with("weight", (int) Math.round(weight * service.weight() / total)));
+                        append(target, headers).with("weight", (int) Math.round(weight * service.share() / total)));
             }
         }
         return Message.of("weighted_clusters.clusters", clusters);

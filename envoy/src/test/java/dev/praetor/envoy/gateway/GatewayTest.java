@@ -84,6 +84,16 @@ class GatewayTest {
     }
 
     @Test
+    void serviceWithAWeightOfZeroGetsNoTraffic() {
+        String services = "{'Services': [{'Name': 'a'}, {'Name': 'b', 'Weight': 0}, {'Name': 'c', 'Weight': 3}]}";
+        ProxyResources gateway = new ProxyResources(scenario(API, route("r", services)), "gw");
+
+        assertThat(routes(gateway).getFirst().messages("route.weighted_clusters.clusters"))
+                .extracting(cluster -> cluster.string("name").charAt(0) + "=" + cluster.get("weight"))
+                .containsExactly("a=2500", "c=7500");
+    }
+
+    @Test
     void dropsAMatchWithAnInvalidRegularExpression() {
         ProxyResources gateway = new ProxyResources(
                 scenario(

@@ -3,30 +3,45 @@ package dev.praetor.model.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.config.batch.HttpRouteWarnings;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.gateway.HTTPRouteConfigEntry;
+import dev.praetor.model.config.gateway.HTTPRouteRule;
+import dev.praetor.model.config.gateway.HTTPService;
+import dev.praetor.model.config.rule.EntryRules;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class HttpRouteWarningsTest {
 
     private static List<String> warnings(String rules) {
-        String json = ("{'Kind': 'http-route', 'Name': 'r', 'Rules': [" + rules + "]}").replace('\'', '"');
-        return HttpRouteWarnings.of(EntryReader.read(
-                JsonReader.decode(json.getBytes(StandardCharsets.UTF_8), Codecs.ANY, JsonMode.LENIENT)));
+        return HttpRouteWarnings.of(route(rules));
     }
 
-    @Test
-    void warnsOfAZeroWeightBesideAPositiveOne() {
-        assertThat(warnings("{'Services': [{'Name': 'a', 'Weight': 1}, {'Name': 'b', 'Weight': 0}]}"))
-                .singleElement()
-                .asString()
-                .startsWith("Rules[0]: service \"b\" gets traffic");
-        assertThat(warnings("{'Services': [{'Name': 'a'}, {'Name': 'b'}]}")).isEmpty();
+    private static ConfigEntry route(String rules) {
+        String json = ("{'Kind': 'http-route', 'Name': 'r', 'Rules': [" + rules + "]}").replace('\'', '"');
+        return EntryReader.read(JsonReader.decode(json.getBytes(StandardCharsets.UTF_8), Codecs.ANY, JsonMode.LENIENT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,0,1,0,0", "null,3,1,3,0", "null,0,1,0,0", "null,null,1,1,0", "0,0,1,1,2", "-1,2,1,2,1"})
+    void warnsOfEachWeightThatIsNotStoredAsWritten(
+            String first, String second, int firstStored, int secondStored, int count) {
+        String rule = "{'Services': [{'Name': 'a', 'Weight': %s}, {'Name': 'b', 'Weight': %s}]}"
+                .formatted(first, second)
+                .replace(", 'Weight': null", "");
+
+        HTTPRouteConfigEntry stored = (HTTPRouteConfigEntry) EntryRules.validate(route(rule));
+
+        assertThat(stored.rules())
+                .flatExtracting(HTTPRouteRule::services)
+                .extracting(HTTPService::weight)
+                .containsExactly(firstStored, secondStored);
+        assertThat(warnings(rule)).hasSize(count).allMatch(warning -> warning.contains("counts as 1"));
     }
 
     @ParameterizedTest

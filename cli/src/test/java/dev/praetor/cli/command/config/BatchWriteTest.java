@@ -160,9 +160,9 @@ class BatchWriteTest {
     }
 
     @Test
-    void warnsAboutAZeroWeight() throws IOException {
+    void warnsIfAllWeightsAreZero() throws IOException {
         String route =
-                "Kind='http-route' Name='canary' Rules=[{Services=[{Name='v1' Weight=1}, {Name='v2' Weight=0}]}]";
+                "Kind='http-route' Name='canary' Rules=[{Services=[{Name='v1' Weight=0}, {Name='v2' Weight=0}]}]";
         for (String flag : List.of("-dry-run", "-atomic", "-atomic=false")) {
             Run run = write(flag, route);
 

@@ -46,7 +46,7 @@ public final class HttpRouteWarnings {
 
     private HttpRouteWarnings() {}
 
-    /** Returns the warnings for an entry as it was submitted, because normalization replaces a weight of 0. */
+    /** Returns the warnings for an entry as it was submitted, because normalization replaces some weights. */
     public static List<String> of(@Nullable ConfigEntry submitted) {
         List<HTTPRouteRule> rules =
                 submitted instanceof HTTPRouteConfigEntry route ? orEmpty(route.rules()) : List.of();
@@ -55,12 +55,15 @@ public final class HttpRouteWarnings {
         for (int index = 0; index < rules.size(); index++) {
             String rule = "Rules[" + index + "]";
             List<HTTPService> services = orEmpty(rules.get(index).services());
-            if (services.stream().anyMatch(service -> service.weight() > 0)) {
-                services.stream()
-                        .filter(service -> service.weight() <= 0)
-                        .forEach(service -> warnings.add(rule + ": service " + GoQuote.quote(service.name())
-                                + " gets traffic, because its Weight of " + service.weight()
-                                + " counts as 1; remove the service to send it none"));
+            List<HTTPService> effective = HTTPService.withEffectiveWeights(services);
+            for (int position = 0; position < services.size(); position++) {
+                Integer weight = services.get(position).weight();
+                if (weight != null && weight != effective.get(position).share()) {
+                    warnings.add(rule + ": service "
+                            + GoQuote.quote(services.get(position).name())
+                            + " gets traffic, because its Weight of " + weight + " counts as 1; to send it none, set"
+                            + " its Weight to 0 and another service's above 0");
+                }
             }
             List<HTTPMatch> configured = orEmpty(rules.get(index).matches());
             List<Criteria> matches = (configured.isEmpty() ? List.of(HTTPMatchCodec.ZERO) : configured)

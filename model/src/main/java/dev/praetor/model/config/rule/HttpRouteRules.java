@@ -50,17 +50,12 @@ final class HttpRouteRules {
                 rule.filters(),
                 rule.responseFilters(),
                 EntryValidation.mapEach(rule.matches(), HttpRouteRules::normalize),
-                EntryValidation.mapEach(rule.services(), HttpRouteRules::normalize));
+                rule.services() == null ? null : HTTPService.withEffectiveWeights(rule.services()));
     }
 
     private static HTTPMatch normalize(HTTPMatch match) {
         HTTPPathMatch path = match.path().match().isEmpty() ? new HTTPPathMatch("prefix", "/") : match.path();
         return new HTTPMatch(match.headers(), match.method().toUpperCase(Locale.ROOT), path, match.query());
-    }
-
-    private static HTTPService normalize(HTTPService service) {
-        return new HTTPService(
-                service.name(), Math.max(1, service.weight()), service.filters(), service.responseFilters());
     }
 
     private static void require(String position, HTTPMatch match) {
