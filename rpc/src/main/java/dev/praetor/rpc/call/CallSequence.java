@@ -33,7 +33,7 @@ final class CallSequence {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
 
-    /** The error returned when unread responses use too much memory. Consul agents retry on this message. */
+    /** The error returned when buffered messages use too much memory. Consul agents retry on this message. */
     private static final String OVERLOADED = "rate limit exceeded, try again later or against a different server";
 
     /** Characters of an error message, which may quote the request. */
@@ -157,7 +157,7 @@ final class CallSequence {
             }
         } catch (UndecodableException cause) {
             if (cause.isOverLimit()) {
-                reportLimit(String.valueOf(cause.getMessage()));
+                reportLimit((cause.isTemporary() ? OVERLOADED + ": " : "") + cause.getMessage());
             }
             abort("rpc: server cannot decode request: " + cause.getMessage());
         } finally {

@@ -79,7 +79,7 @@ public final class MessageReader {
             int grown = Math.max(Math.max(INITIAL_SIZE, size + more), (int) Math.min(limit, buffer.length * 2L));
             requireHeadroom(grown);
             if (!budget.tryReserve(grown - buffer.length, grown)) {
-                throw UndecodableException.overLimit(exhausted(budget));
+                throw UndecodableException.exhausted(exhausted(budget));
             }
             buffer = Arrays.copyOf(buffer, grown);
         }
