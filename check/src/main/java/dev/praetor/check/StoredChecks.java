@@ -67,12 +67,16 @@ public final class StoredChecks {
     /** Returns null unless this is a valid definition that servers can run. */
     public static @Nullable CheckType decode(String json) {
         try {
-            CheckType type =
-                    JsonReader.decode(json.getBytes(StandardCharsets.UTF_8), CheckTypeCodec.INSTANCE, JsonMode.LENIENT);
+            CheckType type = decodeValid(json);
             return violation(type) == null && CheckRules.violation(type) == null ? type : null;
         } catch (JsonException malformed) {
             return null;
         }
+    }
+
+    /** Decodes a definition that {@link #decode} has accepted before, without validating it again. */
+    public static CheckType decodeValid(String json) {
+        return JsonReader.decode(json.getBytes(StandardCharsets.UTF_8), CheckTypeCodec.INSTANCE, JsonMode.LENIENT);
     }
 
     private static Map<String, @Nullable Object> fields(CheckType type) {

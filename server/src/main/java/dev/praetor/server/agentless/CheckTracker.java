@@ -1,6 +1,8 @@
 package dev.praetor.server.agentless;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -37,7 +39,6 @@ import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.modules.MessageType;
-import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,12 +69,8 @@ public final class CheckTracker implements LeaderTask {
     /** One periodic sweep is cheaper than moving a timer with every heartbeat. */
     private static final Duration SWEEP_INTERVAL = Duration.ofMillis(250);
 
-    private record CheckKey(String node, String id) {
-        CheckKey {
-            node = Names.lower(node);
-            id = Names.lower(id);
-        }
-    }
+    /** The leader's objects for one check, including its assignment to a server. The quota does not count them. */
+    private static final int BYTES_PER_CHECK = 640;
 
     private final Consensus consensus;
     private final Supplier<AgentlessSettings> settings;
@@ -81,6 +78,8 @@ public final class CheckTracker implements LeaderTask {
     private final Timers timers;
     private final Executor executor;
     private final Map<CheckKey, TrackedCheck> checks = new HashMap<>();
+    private final HeapPool memory = HeapPool.of(HeapShare.STATE);
+    private final OutputMemory outputs = new OutputMemory();
 
     /** New checks of registrations in flight, which already count toward the limit. */
     private final Set<CheckKey> reserved = new HashSet<>();
@@ -136,6 +135,7 @@ public final class CheckTracker implements LeaderTask {
     public synchronized void stop() {
         leading = false;
         checks.clear();
+        outputs.releaseAll();
         // A heartbeat is idempotent, so the next leader may repeat it.
         complete(writes.waiters(), new Outcome.Failure<>(notLeading()));
         writes = new WriteQueue();
@@ -182,7 +182,7 @@ public final class CheckTracker implements LeaderTask {
         long now = time.now();
         CheckKey key = new CheckKey(row.node(), row.checkId());
         reserved.remove(key);
-        TrackedCheck check = checks.computeIfAbsent(key, _ -> new TrackedCheck(row, rules, now));
+        TrackedCheck check = checks.computeIfAbsent(key, _ -> new TrackedCheck(row, rules, outputs, now));
         check.redefine(rules, now);
         scheduleSweep();
         return check;
@@ -220,6 +220,7 @@ public final class CheckTracker implements LeaderTask {
     public synchronized void untrack(String node, String id) {
         TrackedCheck check = checks.remove(new CheckKey(node, id));
         if (check != null) {
+            check.release();
             complete(writes.remove(check), new Outcome.Success<>(false));
         }
     }
@@ -382,6 +383,7 @@ public final class CheckTracker implements LeaderTask {
     }
 
     private void scheduleSweep() {
+        memory.set((long) BYTES_PER_CHECK * checks.size());
         if (!sweepScheduled && !checks.isEmpty()) {
             sweepScheduled = true;
             timers.schedule(SWEEP_INTERVAL, () -> executor.execute(this::sweep));

@@ -36,6 +36,7 @@ final class TrackedCheck {
 
     final String node;
     final String id;
+    private final LatestOutput output;
 
     private Rules rules;
     private boolean hasService;
@@ -43,14 +44,14 @@ final class TrackedCheck {
     /** Empty until the first report if the row was held critical, because that hides the reported status. */
     private String status = "";
 
-    private String output = "";
     private boolean outputUnwritten;
     private boolean ttlExpired;
     private long renewedAt;
     private long leaseStartedAt = NEVER;
     private long writtenAt = NEVER;
 
-    TrackedCheck(HealthCheck row, Rules rules, long now) {
+    TrackedCheck(HealthCheck row, Rules rules, OutputMemory memory, long now) {
+        this.output = new LatestOutput(memory);
         this.node = row.node();
         this.id = row.checkId();
         this.rules = rules;
@@ -67,7 +68,12 @@ final class TrackedCheck {
     }
 
     String output() {
-        return output;
+        return output.text();
+    }
+
+    /** Returns the output's memory when the check is no longer tracked. */
+    void release() {
+        output.release();
     }
 
     /** A changed definition starts its TTL and lease again. */
@@ -96,15 +102,18 @@ final class TrackedCheck {
                     && row.status().equals(CheckResult.CRITICAL)
                     && row.output().startsWith(TTL_EXPIRED);
             set(row.status(), row.output(), ttlExpired, now);
+            output.share(row.output());
             outputUnwritten = false;
             renewedAt = now;
+        } else {
+            output.rowChanged(row.output());
         }
     }
 
     /** Records a probe's result, and returns whether the status changed. */
     boolean report(CheckResult result, boolean discardOutput, long now) {
         String newOutput = discardOutput ? "" : result.output();
-        outputUnwritten |= !newOutput.equals(output);
+        outputUnwritten |= !newOutput.equals(output());
         return set(result.status(), newOutput, !result.inconclusive(), now);
     }
 
@@ -131,10 +140,11 @@ final class TrackedCheck {
 
     /** A TTL that expires again after a restart must not make the output grow. */
     private String expiryOutput() {
-        if (output.startsWith(TTL_EXPIRED)) {
-            return output;
+        String last = output();
+        if (last.startsWith(TTL_EXPIRED)) {
+            return last;
         }
-        return output.isEmpty() ? TTL_EXPIRED : TTL_EXPIRED + " (last output before timeout follows): " + output;
+        return last.isEmpty() ? TTL_EXPIRED : TTL_EXPIRED + " (last output before timeout follows): " + last;
     }
 
     private boolean set(String newStatus, String newOutput, boolean isEvidence, long now) {
@@ -143,10 +153,7 @@ final class TrackedCheck {
         } else if (leaseStartedAt == NEVER) {
             leaseStartedAt = now;
         }
-        // An equal output stays shared with the catalog row.
-        if (!newOutput.equals(output)) {
-            output = newOutput;
-        }
+        output.set(newOutput, !newStatus.equals(status));
         if (newStatus.equals(status)) {
             return false;
         }

@@ -1,5 +1,6 @@
 package dev.praetor.server.probe;
 
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.state.StateSnapshot;
@@ -13,7 +14,7 @@ import java.util.SequencedSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the checks of external nodes, as many as {@code max_checks} allows. Owned by the leader's executor. */
+/** Runs the checks of external nodes, as far as {@code max_checks} and memory allow. Owned by the leader's executor. */
 final class ExternalChecks {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
@@ -21,9 +22,10 @@ final class ExternalChecks {
     private final CheckTracker tracker;
     private final ProbeCoordinator coordinator;
 
-    /** Each running check's row from when it started. Its modify index is the version of the definition. */
+    /** Each running check's latest row. An older one would keep its output and definition in memory. */
     private final Map<CheckKey, HealthCheck> running = new HashMap<>();
 
+    private final DefinitionMemory definitions = new DefinitionMemory(HeapShare.EXTERNAL_CHECKS.bytes());
     private final SequencedSet<CheckKey> overLimit = new LinkedHashSet<>();
 
     ExternalChecks(CheckTracker tracker, ProbeCoordinator coordinator) {
@@ -46,14 +48,19 @@ final class ExternalChecks {
         if (started != null
                 && started.definition().equals(row.definition())
                 && started.raftIndex().createIndex() == row.raftIndex().createIndex()) {
+            running.put(key, row);
             coordinator.reconcile(key);
             return;
         }
         long version = row.raftIndex().modifyIndex();
-        if (tracker.track(key.node(), key.checkId(), version, row.definition().deregisterCriticalServiceAfter())) {
+        String definition = ExternalDefinitions.encode(row.definition());
+        boolean fits = definitions.tryPut(key, definition);
+        if (fits
+                && tracker.track(
+                        key.node(), key.checkId(), version, row.definition().deregisterCriticalServiceAfter())) {
             overLimit.remove(key);
             running.put(key, row);
-            coordinator.put(row, ExternalDefinitions.encode(row.definition()), version);
+            coordinator.put(row, definition, version);
             return;
         }
         stop(key);
@@ -61,9 +68,15 @@ final class ExternalChecks {
             LOG.atWarn()
                     .addKeyValue("node", row.node())
                     .addKeyValue("check", row.checkId())
-                    .log("some checks of external nodes are not running; raise agentless.max_checks");
+                    .log("some checks of external nodes are not running; "
+                            + (fits ? "raise agentless.max_checks" : definitions.remedy()));
         }
-        overLimit.add(key);
+        if (fits) {
+            overLimit.add(key);
+        } else {
+            // Smaller definitions must not wait behind one that may never fit.
+            overLimit.addLast(key);
+        }
     }
 
     /** Starts the checks for which there is now room. */
@@ -83,6 +96,7 @@ final class ExternalChecks {
     }
 
     private void stop(CheckKey key) {
+        definitions.remove(key);
         if (running.remove(key) != null) {
             coordinator.remove(key);
             tracker.untrack(key.node(), key.checkId());

@@ -4,6 +4,7 @@ import dev.praetor.check.CheckResult;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeReport;
+import dev.praetor.server.agentless.OutputMemory;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.server.module.ServerContext;
@@ -40,6 +41,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     private final Consumer<CheckKey> refresh;
     private final Map<CheckKey, Assignment> checks = new ConcurrentHashMap<>();
     private final Map<Long, Assignment> byOrder = new HashMap<>();
+    private final OutputMemory failureOutputs = new OutputMemory();
 
     /** Empty while there are no checks; ticks run only while it is not. */
     private final Map<String, WorkerLink> links = new TreeMap<>();
@@ -155,12 +157,13 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         Assignment check = checks.remove(key);
         if (check != null) {
             cancel(check.owner);
-            cancel(check.secondOpinion);
+            forgetFailure(check);
         }
     }
 
     void close() {
         schedule.cancel();
+        failureOutputs.releaseAll();
     }
 
     private void tick() {
@@ -249,7 +252,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         } else if (check.failure == null) {
             onFailure(check, result);
         } else {
-            check.failure = result;
+            setFailure(check, result);
         }
     }
 
@@ -267,7 +270,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
     /** A failing check also gets second opinions, or it would never recover on a server that is cut off from it. */
     private void onFailure(Assignment check, CheckResult failure) {
-        check.failure = failure;
+        setFailure(check, failure);
         boolean recentOpinion = check.opinions > 0
                 && context.clock().nanoTime() - check.opinionNanos < ProbeJob.RECHECK_INTERVAL.toNanos() / 2;
         if (recentOpinion
@@ -338,7 +341,16 @@ final class ProbeCoordinator implements WorkerLink.Listener {
     private void forgetFailure(Assignment check) {
         cancel(check.secondOpinion);
         check.secondOpinion = null;
-        check.failure = null;
+        setFailure(check, null);
+    }
+
+    private void setFailure(Assignment check, @Nullable CheckResult failure) {
+        if (check.failure != null) {
+            failureOutputs.release(check.failure.output());
+        }
+        check.failure = failure == null
+                ? null
+                : new CheckResult(failure.status(), failureOutputs.hold(failure.output()), failure.inconclusive());
     }
 
     private Order send(Assignment check, WorkerLink link, ProbeOrder order) {

@@ -7,13 +7,18 @@ import dev.praetor.check.CheckTypeBuilder;
 import dev.praetor.check.Output;
 import dev.praetor.check.Probe;
 import dev.praetor.check.ProbeBuilder;
+import dev.praetor.check.StoredChecks;
 import dev.praetor.check.Thresholds;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeReport;
+import dev.praetor.state.table.HeapSize;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A check on the server that runs it. Decides which results to report. Guarded by the worker's lock. */
+/**
+ * A check on the server that runs it. Decides which results to report. Between runs it keeps only the encoded
+ * definition, because that is the size that the quota counts. Guarded by the worker's lock.
+ */
 final class ProbeJob {
 
     /** Limits how long one probe can hold a slot. */
@@ -27,28 +32,42 @@ final class ProbeJob {
 
     final long id;
     final boolean once;
-    final CheckType check;
+
+    /** The memory of the definition during a run: decoded, and again in the request. */
+    final long runBytes;
+
     Timers.Timeout nextRun = () -> {};
 
+    private final String definition;
+    private final Duration interval;
     private final Thresholds thresholds;
     private String reportedStatus = "";
     private boolean reportedInconclusive;
     private long reportedNanos;
 
-    ProbeJob(ProbeOrder order, CheckType definition) {
-        Probe probe = definition.probe();
+    /** @param decoded the order's definition, which is valid */
+    ProbeJob(ProbeOrder order, CheckType decoded) {
         id = order.id();
         once = order.once();
-        check = probe.timeout().compareTo(MAX_TIMEOUT) <= 0
-                ? definition
-                : CheckTypeBuilder.from(definition)
-                        .probe(ProbeBuilder.from(probe).timeout(MAX_TIMEOUT).build())
-                        .build();
-        thresholds = Thresholds.resuming(probe, order.status());
+        definition = order.definition();
+        interval = decoded.probe().interval();
+        runBytes = 2 * HeapSize.of(decoded);
+        thresholds = Thresholds.resuming(decoded.probe(), order.status());
     }
 
     Duration interval() {
-        return check.probe().interval();
+        return interval;
+    }
+
+    /** Decodes the definition for one run. */
+    CheckType check() {
+        CheckType check = StoredChecks.decodeValid(definition);
+        Probe probe = check.probe();
+        return probe.timeout().compareTo(MAX_TIMEOUT) <= 0
+                ? check
+                : CheckTypeBuilder.from(check)
+                        .probe(ProbeBuilder.from(probe).timeout(MAX_TIMEOUT).build())
+                        .build();
     }
 
     /** Records a result, and returns null if the leader does not need it. */

@@ -1,5 +1,7 @@
 package dev.praetor.server.probe;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckCidrs;
@@ -15,10 +17,8 @@ import dev.praetor.model.probe.ProbeSync;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +36,16 @@ final class ProbeWorker {
     /** Runs that are due at about the same time start together, because waking threads is much of a probe's cost. */
     private static final long RESOLUTION_NANOS = Duration.ofMillis(50).toNanos();
 
+    /** A job and its timer, which the quota does not count. */
+    private static final int BYTES_PER_JOB = 320;
+
     private final Clock clock;
     private final Timers timers;
     private final ProbeLanes<ProbeJob> lanes;
     private final Map<Long, ProbeJob> jobs = new HashMap<>();
-    private final SequencedMap<Long, ProbeReport> unsent = new LinkedHashMap<>();
+    private final LargeProbes<ProbeJob> turns;
+    private final UnsentReports unsent = new UnsentReports(HeapShare.CHECK_OUTPUTS.bytes());
+    private final HeapPool memory = HeapPool.of(HeapShare.STATE);
 
     private ProbeRunner runner;
     private @Nullable ProbeSession session;
@@ -55,6 +60,7 @@ final class ProbeWorker {
         this.timers = timers;
         this.runner = new NetworkRunner(timers);
         this.lanes = new ProbeLanes<>(clock, this::probe);
+        this.turns = new LargeProbes<>(HeapShare.RUNNING_PROBES.bytes(), lanes::submit);
     }
 
     /** Replaces the network, for simulations. */
@@ -72,8 +78,10 @@ final class ProbeWorker {
     synchronized void endSession() {
         session = null;
         expiry.cancel();
+        turns.clearWaiting();
         List.copyOf(jobs.keySet()).forEach(this::stop);
         unsent.clear();
+        memory.set(0);
     }
 
     /** @throws RpcException if the request is not part of the current session */
@@ -89,24 +97,22 @@ final class ProbeWorker {
         Batches.orEmpty(request.stop()).forEach(order -> stop(order.id()));
         Batches.orEmpty(request.start()).forEach(this::start);
         lanes.preemptSlowRuns();
-        List<ProbeReport> reports = Batches.take(unsent, ProbeReport::output);
-        return new ProbeReports(reports, !unsent.isEmpty());
+        memory.set((long) BYTES_PER_JOB * jobs.size());
+        return unsent.take();
     }
 
     private void start(ProbeOrder order) {
         CheckType definition = StoredChecks.decode(order.definition());
         if (definition == null) {
             // The second opinion moves the check to a server that can.
-            unsent.put(
-                    order.id(),
-                    new ProbeReport(
-                            order.id(), CheckResult.CRITICAL, "The server cannot read the check's definition", true));
+            unsent.put(new ProbeReport(
+                    order.id(), CheckResult.CRITICAL, "The server cannot read the check's definition", true));
             return;
         }
         ProbeJob job = new ProbeJob(order, definition);
         jobs.put(job.id, job);
         if (job.once) {
-            lanes.submit(job);
+            turns.submit(job, job.runBytes);
         } else {
             schedule(job, order.delayed() ? job.interval() : firstDelay(job));
         }
@@ -131,6 +137,7 @@ final class ProbeWorker {
         if (job != null) {
             job.nextRun.cancel();
             lanes.remove(job);
+            turns.remove(job);
         }
     }
 
@@ -140,25 +147,27 @@ final class ProbeWorker {
 
     private synchronized void onDue(ProbeJob job) {
         if (job.equals(jobs.get(job.id))) {
-            lanes.submit(job);
+            turns.submit(job, job.runBytes);
         }
     }
 
     private Runnable probe(ProbeJob job) {
-        int maximum = Output.maximum(job.check.probe(), outputMaxSize);
-        return runner.start(job.check, allowed, maximum, result -> onResult(job, result, maximum));
+        CheckType check = job.check();
+        int maximum = Output.maximum(check.probe(), outputMaxSize);
+        return runner.start(check, allowed, maximum, result -> onResult(job, result, maximum));
     }
 
     private synchronized void onResult(ProbeJob job, CheckResult result, int maximum) {
         if (!lanes.finish(job)) {
             return;
         }
+        turns.remove(job);
         if (!job.once) {
             schedule(job, rounded(job.interval()));
         }
         ProbeReport report = job.report(result, clock.nanoTime(), updateInterval, maximum);
         if (report != null) {
-            unsent.put(job.id, report);
+            unsent.put(report);
         }
     }
 }
