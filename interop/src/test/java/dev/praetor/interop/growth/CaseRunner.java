@@ -30,13 +30,15 @@ final class CaseRunner {
     private final Scenarios scenarios;
     private final SmallServer server;
     private final Map<String, String> variables = new HashMap<>(Map.of("$root", DefaultDenyAgents.ROOT));
+    private final RunningChecks checks;
     private final byte[] fixture;
     private boolean modified;
     private boolean hasProxy;
 
-    CaseRunner(Scenarios scenarios, SmallServer server) throws GeneralSecurityException {
+    CaseRunner(Scenarios scenarios, SmallServer server, RunningChecks checks) throws GeneralSecurityException {
         this.scenarios = scenarios;
         this.server = server;
+        this.checks = checks;
         variables.putAll(Credentials.generate(firstId(server.get("/v1/connect/ca/roots")) + ".consul"));
         GrowthCase setup = new GrowthCase(new Scenario("fixture", scenarios.fixture()), List.of(), 1);
         scenarios
@@ -65,8 +67,10 @@ final class CaseRunner {
 
     /** Restarts the server with the state of the last case. */
     void restart() {
+        checks.awaitProgress();
         server.restart();
         checkServer();
+        checks.awaitProgress();
     }
 
     private List<String> checkServer() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Grows the lists, maps and names of every RPC request and config entry, alone and in pairs. A server with a small heap
- * must serve or reject each request, configure a proxy, and restart.
+ * must serve or reject each request, configure a proxy, and restart, while probes and heartbeats keep running.
  *
  * <p>By default it runs a seeded sample. {@code -Dpraetor.growth=core} runs {@link GrowthCase#core}, and {@code all}
  * runs every pair. {@code -Dpraetor.growth.only=REGEX} selects among those by name, and
@@ -54,8 +54,9 @@ class GrowthTest {
     @Test
     void requestsAreValidBeforeTheyGrow(@TempDir Path directory) throws GeneralSecurityException {
         List<String> unexpected = new ArrayList<>();
-        try (SmallServer server = new SmallServer(directory)) {
-            CaseRunner runner = new CaseRunner(scenarios, server);
+        try (SmallServer server = new SmallServer(directory);
+                RunningChecks checks = new RunningChecks(server)) {
+            CaseRunner runner = new CaseRunner(scenarios, server, checks);
             for (Scenario scenario : scenarios.all()) {
                 Map<String, String> errors = runner.run(new GrowthCase(scenario, List.of(), 1));
                 scenario.steps().stream()
@@ -81,16 +82,17 @@ class GrowthTest {
         assertThat(cases).isNotEmpty();
         List<String> failures = new ArrayList<>();
         for (Iterator<GrowthCase> pending = cases.iterator(); pending.hasNext(); ) {
-            try (SmallServer server = new SmallServer(Files.createTempDirectory(directory, "server"))) {
-                runUntilFailure(server, pending).ifPresent(failures::add);
+            try (SmallServer server = new SmallServer(Files.createTempDirectory(directory, "server"));
+                    RunningChecks checks = new RunningChecks(server)) {
+                runUntilFailure(server, checks, pending).ifPresent(failures::add);
             }
         }
         assertThat(failures).as("seed %d", SEED).isEmpty();
     }
 
-    private Optional<String> runUntilFailure(SmallServer server, Iterator<GrowthCase> pending)
+    private Optional<String> runUntilFailure(SmallServer server, RunningChecks checks, Iterator<GrowthCase> pending)
             throws GeneralSecurityException {
-        CaseRunner runner = new CaseRunner(scenarios, server);
+        CaseRunner runner = new CaseRunner(scenarios, server, checks);
         for (int count = 1; pending.hasNext(); count++) {
             GrowthCase next = pending.next();
             try {

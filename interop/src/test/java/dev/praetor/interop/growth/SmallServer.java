@@ -29,7 +29,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 
-/** A durable server process with a 128 MB heap, which exits when the heap is full. Owned by the test thread. */
+/**
+ * A durable server process with a 128 MB heap, which exits when the heap is full. Owned by the test thread; others may
+ * send HTTP requests.
+ */
 final class SmallServer implements AutoCloseable {
 
     /** Only detects a server that hangs. */
@@ -41,7 +44,7 @@ final class SmallServer implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private ConnectionPool pool;
-    private TestAgent agent;
+    private volatile TestAgent agent;
 
     /** @param error empty if the request was served */
     record Response(Bytes body, String error) {}
@@ -56,7 +59,7 @@ final class SmallServer implements AutoCloseable {
         String settings = """
             ports { server = %d grpc = %d grpc_tls = %d }
             connect { enabled = true }
-            agentless { agent_api = true check_cidrs = ["127.0.0.1/32"] }
+            agentless { agent_api = true external_nodes = true check_cidrs = ["127.0.0.1/32"] }
             acl { enabled = true default_policy = "deny" tokens { initial_management = "%4$s" default = "%4$s" } }
             """.formatted(ports.get(0), ports.get(1), ports.get(2), DefaultDenyAgents.ROOT);
         return TestAgent.withHeap(
@@ -83,15 +86,28 @@ final class SmallServer implements AutoCloseable {
         return ports.get(1);
     }
 
-    /** Fails the test unless the server responds, with a result or an error. */
+    int rpcPort() {
+        return ports.get(0);
+    }
+
+    int httpPort() {
+        return agent.httpPort();
+    }
+
+    /** Sends an RPC request without waiting for the response. */
     @SuppressWarnings("unchecked") // requests are built from the type of the method's codec
-    <Q> Response call(Method<Q, ?> method, Object request) {
+    <Q> CompletableFuture<Outcome<byte[]>> begin(Method<Q, ?> method, Object request) {
         ServerAddress address = new ServerAddress(
                 "dc1", "interop", new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(0)), false);
         CompletableFuture<Outcome<byte[]>> outcome = new CompletableFuture<>();
         pool.call(address, method.name(), MsgpackWriter.encode((Q) request, method.requestCodec()), TIMEOUT)
                 .whenDone(outcome::complete);
-        return switch (outcome.join()) {
+        return outcome;
+    }
+
+    /** Fails the test unless the server responds, with a result or an error. */
+    Response call(Method<?, ?> method, Object request) {
+        return switch (begin(method, request).join()) {
             case Outcome.Success<byte[]>(byte[] body) -> new Response(Bytes.wrap(body), "");
             // The client sends enrollment methods only over TLS, which this server lacks.
             case Outcome.Failure<byte[]>(CallFailedException cause)
@@ -102,14 +118,17 @@ final class SmallServer implements AutoCloseable {
         };
     }
 
-    /** Sends an HTTP request that must succeed. */
-    byte[] http(String method, String path, byte[] body) {
+    HttpResponse<byte[]> send(String method, String path, byte[] body) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(agent.url() + path))
                 .timeout(TIMEOUT)
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
                 .build();
-        HttpResponse<byte[]> response =
-                http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
+    }
+
+    /** Sends an HTTP request that must succeed. */
+    byte[] http(String method, String path, byte[] body) {
+        HttpResponse<byte[]> response = send(method, path, body);
         assertThat(response.statusCode())
                 .as(() -> path + ": " + new String(response.body(), StandardCharsets.UTF_8))
                 .isEqualTo(200);
@@ -118,6 +137,10 @@ final class SmallServer implements AutoCloseable {
 
     String get(String path) {
         return new String(http("GET", path, new byte[0]), StandardCharsets.UTF_8);
+    }
+
+    String put(String path, String body) {
+        return new String(http("PUT", path, body.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
     }
 
     String endOfLog() {
