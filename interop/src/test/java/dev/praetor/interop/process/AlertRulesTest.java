@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
@@ -202,10 +203,13 @@ final class AlertRulesTest {
             assertFires("PraetorMeshRootExpiring", before, scrape);
 
             String value = "x".repeat(256 << 10);
-            int keys = 0;
-            while (other.put("/v1/kv/" + keys, value).statusCode() == 200) {
-                keys++;
-            }
+            eventually(() -> {
+                int status = 200;
+                while (status == 200) {
+                    status = other.put("/v1/kv/" + UUID.randomUUID(), value).statusCode();
+                }
+                assertThat(status).isEqualTo(507);
+            });
             assertFires("PraetorStoreFilling", before, scrape);
             assertFires("PraetorStoreFull", before, scrape);
 
