@@ -1,6 +1,7 @@
 package dev.praetor.server;
 
 import dev.praetor.consensus.Consensus;
+import dev.praetor.server.cleanup.CleanupModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.MemberReconciler;
 import dev.praetor.server.module.ModuleRegistry;
@@ -12,7 +13,7 @@ import dev.praetor.server.raft.MissingClusterWarning;
 import dev.praetor.server.settings.ServerSettings;
 
 /** Cluster membership: bootstrapping Raft, and reconciling gossip members with the catalog and Raft. */
-final class MembershipModule implements ServerModule {
+record MembershipModule(CleanupModule cleanup) implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
@@ -27,6 +28,7 @@ final class MembershipModule implements ServerModule {
                         context.pools().lan(),
                         tools.serverRule(),
                         context.agentlessReserved(),
+                        cleanup::keeps,
                         tools.leaderObserver(),
                         tools.clock(),
                         tools.timers(),

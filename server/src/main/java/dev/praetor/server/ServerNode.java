@@ -261,7 +261,7 @@ public final class ServerNode implements AutoCloseable {
                 sessions,
                 operator,
                 cleanup,
-                new MembershipModule(),
+                new MembershipModule(cleanup),
                 new ReplicationModule(),
                 backups,
                 new CaModule(),

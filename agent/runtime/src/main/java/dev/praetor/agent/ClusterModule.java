@@ -6,6 +6,7 @@ import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.CleanupConfig;
 import dev.praetor.agent.config.ServerConfig;
 import dev.praetor.agent.event.UserEvents;
+import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
@@ -49,7 +50,14 @@ final class ClusterModule {
         try {
             GossipPools opened = agent.host
                     .environment()
-                    .open(agent.config, agent.nodeId, certified, agent.metrics, agent.timers, agent.host.fatal());
+                    .open(
+                            agent.config,
+                            agent.nodeId,
+                            CredentialFiles.enrollmentId(agent.config),
+                            certified,
+                            agent.metrics,
+                            agent.timers,
+                            agent.host.fatal());
             opened.pools().lanEvents().add(new PoolEvents(events));
             agent.gossip.complete(opened);
             agent.core.complete(

@@ -42,6 +42,7 @@ public final class PraetorTag {
         visible.remove(TAG);
         visible.remove(BUILD_TAG);
         visible.remove(CapacityTag.TAG);
+        visible.remove(EnrollmentTag.TAG);
         visible.remove(RaftClusters.TAG);
         return visible;
     }

@@ -63,14 +63,20 @@ public final class EnrolledCluster implements AutoCloseable {
 
     /** Starts an enrolled agent, and waits until it finds itself in the catalog. */
     public void start(String node) {
-        TestAgent agent =
-                TestAgent.launch(Executable.path(), directory, List.of("-config-dir=" + directory.resolve(node)));
-        agents.put(node, agent);
+        TestAgent agent = launch(node);
         await().ignoreExceptions()
                 .untilAsserted(
                         () -> assertThat(agent.get(authorized("catalog/nodes")).body())
                                 .as(agent::log)
                                 .contains("\"Node\":\"" + node));
+    }
+
+    /** Starts an agent without waiting for it to join. */
+    public TestAgent launch(String node) {
+        TestAgent agent =
+                TestAgent.launch(Executable.path(), directory, List.of("-config-dir=" + directory.resolve(node)));
+        agents.put(node, agent);
+        return agent;
     }
 
     public TestAgent agent(String node) {

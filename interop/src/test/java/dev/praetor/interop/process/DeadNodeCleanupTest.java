@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.EnrolledCluster;
 import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,22 @@ final class DeadNodeCleanupTest {
             signal(cluster, "CONT");
             cluster.start("killed");
             awaitRegistered(cluster);
+
+            revokedAgentIsToldWhyAndStaysOut(cluster);
         }
+    }
+
+    private static void revokedAgentIsToldWhyAndStaysOut(EnrolledCluster cluster) {
+        cluster.agent("killed").kill();
+        await().untilAsserted(() -> assertThat(cluster.get("agent/members")).doesNotContain("killed"));
+        cluster.run("force-leave", "-prune", "killed");
+
+        TestAgent revoked = cluster.launch("killed");
+
+        await().untilAsserted(() -> assertThat(revoked.log()).contains("is revoked", "join it again"));
+        await().untilAsserted(() ->
+                assertThat(cluster.agent(EnrolledCluster.FIRST).log()).contains("ignoring a revoked member"));
+        assertThat(cluster.get("catalog/nodes")).doesNotContain("killed");
     }
 
     private static void reload(EnrolledCluster cluster, String share) throws IOException {

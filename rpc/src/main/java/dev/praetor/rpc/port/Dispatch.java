@@ -1,8 +1,11 @@
 package dev.praetor.rpc.port;
 
+import dev.praetor.base.reply.Reply;
+import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.PortProtocol;
+import dev.praetor.rpc.RejectedCallException;
 import dev.praetor.rpc.RpcObserver;
 import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.rpc.TransportSecurity;
@@ -41,6 +44,19 @@ final class Dispatch {
         };
     }
 
+    /** Rejects a revoked node's RPCs with the reason, because a closed connection would tell its operator nothing. */
+    private boolean explain(Channel channel, PortProtocol protocol, CallOrigin origin, String reason) {
+        CallHandler rejecting = (_, _, _) -> Reply.failed(new RejectedCallException("Permission denied: " + reason));
+        switch (protocol) {
+            case SINGLE -> SingleCalls.serve(channel, rejecting, origin, observer, limits);
+            case MULTIPLEX -> MultiplexCalls.serve(channel, rejecting, origin, observer, limits);
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Appends a protocol's handlers to the pipeline. Returns false if the connection must be closed. */
     boolean accept(Channel channel, PortProtocol protocol, @Nullable SSLSession session) {
         CallOrigin origin =
@@ -48,7 +64,7 @@ final class Dispatch {
         String revoked = session == null ? null : security.admit(channel, session);
         if (revoked != null) {
             LOG.atWarn().addKeyValue("conn", origin.from()).log(revoked);
-            return false;
+            return explain(channel, protocol, origin, revoked);
         }
         String rejection = protocol == PortProtocol.RAFT ? security.serverRejection(session) : null;
         if (rejection != null) {

@@ -96,7 +96,13 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
 
     @Override
     public GossipPools open(
-            RuntimeConfig config, String nodeId, boolean tls, Metrics metrics, Timers timers, FatalErrorHandler fatal) {
+            RuntimeConfig config,
+            String nodeId,
+            String enrollmentId,
+            boolean tls,
+            Metrics metrics,
+            Timers timers,
+            FatalErrorHandler fatal) {
         String datacenter = config.node().datacenter();
         int port = config.network().ports().server();
         ServerTags tags = new ServerTags(

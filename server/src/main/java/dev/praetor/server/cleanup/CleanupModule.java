@@ -16,7 +16,8 @@ public final class CleanupModule implements ServerModule {
     public void register(ModuleRegistry registry, ServerContext context) {
         task = registry.leaderTask(
                 "node_cleanup",
-                executor -> new NodeCleanup(context.pools().lan(), context.clock(), context.timers(), executor));
+                executor -> new NodeCleanup(
+                        context.consensus(), context.pools().lan(), context.clock(), context.timers(), executor));
         context.pools().lanEvents().add(task);
         context.pools().lanEvents().add(new ReturningClients(task, context.consensus(), context.events()));
     }
@@ -24,6 +25,11 @@ public final class CleanupModule implements ServerModule {
     /** Sets the values that apply while this server is the leader. */
     public void configure(CleanupSettings settings) {
         Objects.requireNonNull(task).configure(settings);
+    }
+
+    /** Returns whether a node that is not a member must stay in the catalog for now. Call on the leader's executor. */
+    public boolean keeps(String node) {
+        return task != null && task.keeps(node);
     }
 
     public boolean enabled() {

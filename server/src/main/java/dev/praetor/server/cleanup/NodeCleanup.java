@@ -2,6 +2,7 @@ package dev.praetor.server.cleanup;
 
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
@@ -11,6 +12,7 @@ import dev.praetor.gossip.UserEvent;
 import dev.praetor.protocol.settings.CleanupSettings;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.TaskSchedule;
+import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -26,6 +28,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.cleanup");
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    private final Consensus consensus;
     private final Pool lan;
     private final Clock clock;
     private final Executor executor;
@@ -35,9 +38,11 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     private boolean leading;
     private volatile boolean paused;
     private FailedClients failed;
+    private ForgottenClients forgotten = new ForgottenClients();
     private boolean scheduled;
 
-    NodeCleanup(Pool lan, Clock clock, Timers timers, Executor executor) {
+    NodeCleanup(Consensus consensus, Pool lan, Clock clock, Timers timers, Executor executor) {
+        this.consensus = consensus;
         this.lan = lan;
         this.clock = clock;
         this.executor = executor;
@@ -75,12 +80,26 @@ final class NodeCleanup implements LeaderTask, PoolListener {
                 failed.add(member.name(), now);
             }
         }
+        forgotten = new ForgottenClients();
+        findForgotten();
+    }
+
+    /** Returns whether a node that is not a member must stay in the catalog for now. */
+    boolean keeps(String name) {
+        return leading && settings.enabled() && forgotten.keeps(name, clock.nanoTime());
+    }
+
+    private void findForgotten() {
+        long now = clock.nanoTime();
+        forgotten.scan(consensus.snapshot(), lan.members(), now).forEach(name -> failed.add(name, now));
         scheduleIfNeeded();
     }
 
     /** A restore does not change the pool, so the timers keep running. */
     @Override
-    public void restored(long term) {}
+    public void restored(long term) {
+        findForgotten();
+    }
 
     @Override
     public void stop() {
@@ -93,6 +112,9 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     @Override
     public void member(MemberEvent event) {
         executor.execute(() -> {
+            if (forgotten.remove(event.member().name())) {
+                failed.remove(Names.lower(event.member().name()));
+            }
             if (leading && event.kind() != MemberEvent.Kind.REAPED && isFailedClient(event.member())) {
                 failed.add(event.member().name(), clock.nanoTime());
                 scheduleIfNeeded();
@@ -118,10 +140,13 @@ final class NodeCleanup implements LeaderTask, PoolListener {
 
     private void run() {
         scheduled = false;
-        int clients = (int) lan.members().stream()
-                .filter(member -> isClient(member) && member.status() != MemberStatus.LEFT)
-                .count();
+        forgotten.removeDeregistered(consensus.snapshot()).forEach(failed::remove);
+        int clients = forgotten.size()
+                + (int) lan.members().stream()
+                        .filter(member -> isClient(member) && member.status() != MemberStatus.LEFT)
+                        .count();
         List<String> overdue = failed.evaluate(settings, clients, clock.nanoTime());
+        forgotten.release(overdue);
         if (failed.paused() != paused) {
             paused = failed.paused();
             logPause(clients);

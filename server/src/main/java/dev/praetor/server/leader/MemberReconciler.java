@@ -18,6 +18,7 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.leader.LeaderObserver.Work;
+import dev.praetor.server.members.MemberIdentity;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.members.ServerRule;
 import dev.praetor.state.StateSnapshot;
@@ -28,11 +29,13 @@ import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +43,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Reconciles the catalog and the Raft configuration with the LAN pool (semantics.md 4.8, 4.9; wire-gossip.md row 9.6).
  * Live members are registered, failed members are marked critical, and members that left or were reaped are removed, as
- * is any non-member node with a {@code serfHealth} check. Runs at the start of a term, on every event and periodically,
+ * is any non-member node with a {@code serfHealth} check, unless dead node cleanup keeps it. A member that is revoked,
+ * or that has the node ID of another live member, is not registered.
+ *
+ * <p>Runs at the start of a term, on every event and periodically,
  * and writes only differences. Updates for one member never overlap, so its latest event wins.
  *
  * <p>State is owned by the leader's executor.
@@ -56,6 +62,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private final Pool lan;
     private final RaftPeers peers;
     private final BooleanSupplier agentlessReserved;
+    private final Predicate<String> keptByCleanup;
     private final LeaderWrites writes;
     private final LeaderObserver observer;
     private final Clock clock;
@@ -64,6 +71,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private final Duration interval;
     /** The members being reconciled, by lower-case name. A true value requests another round afterwards. */
     private final Map<String, Boolean> inProgress = new HashMap<>();
+
+    /** The members that wait for another member to give up their node ID. */
+    private final Set<String> conflicting = new HashSet<>();
 
     private Timers.@Nullable Timeout next;
     /** Whether this server has led long enough to have seen all members. A freshly started server knows none. */
@@ -88,6 +98,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             Pool lan,
             ServerRule rule,
             BooleanSupplier agentlessReserved,
+            Predicate<String> keptByCleanup,
             LeaderObserver observer,
             Clock clock,
             Timers timers,
@@ -98,6 +109,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         this.lan = lan;
         this.peers = new RaftPeers(self, consensus, lan, rule);
         this.agentlessReserved = agentlessReserved;
+        this.keptByCleanup = keptByCleanup;
         this.writes = new LeaderWrites(consensus);
         this.observer = observer;
         this.clock = clock;
@@ -150,6 +162,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     public void stop() {
         leading = false;
         inProgress.clear();
+        conflicting.clear();
         if (next != null) {
             next.cancel();
         }
@@ -160,6 +173,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         executor.execute(() -> {
             if (leading) {
                 reconcileMember(event.member().name());
+                if (event.member().status() != MemberStatus.ALIVE) {
+                    List.copyOf(conflicting).forEach(this::reconcileMember);
+                }
             }
         });
     }
@@ -254,6 +270,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
      * @param done called on any thread with whether the member is fully reconciled
      */
     private void reconcileOnce(String name, Consumer<Boolean> done) {
+        conflicting.remove(name);
         Member member = find(name);
         if (member == null) {
             handleReaped(name, done);
@@ -277,9 +294,19 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             done.accept(true);
             return;
         }
+        String conflict = MemberIdentity.idConflict(consensus.snapshot(), lan, name, member.tag("id"));
+        if (conflict != null) {
+            // Whatever its status, it must neither rename the original's node nor remove its Raft peer.
+            if (member.status() == MemberStatus.ALIVE) {
+                conflicting.add(name);
+                LOG.atWarn().addKeyValue("error", conflict).log(FAILURE);
+            }
+            done.accept(true);
+            return;
+        }
         switch (member.status()) {
             case ALIVE -> handleAlive(member, server, done);
-            case FAILED -> handleFailed(member, server, done);
+            case FAILED -> handleFailed(MemberEntry.of(member, server), done);
             case LEFT -> handleLeft(member.name(), member.tag("id"), server != null, "left", done);
             case LEAVING, NONE -> done.accept(true);
         }
@@ -295,6 +322,21 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     }
 
     private void handleAlive(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
+        StateSnapshot state = consensus.snapshot();
+        if (MemberIdentity.isRevoked(state, member)
+                && !Names.same(member.name(), lan.self().name())) {
+            LOG.atWarn()
+                    .addKeyValue("member", member.name())
+                    .log("ignoring a revoked member; stop it or join it again");
+            // A node with another ID is its replacement.
+            Node node = CatalogReads.node(state, member.name());
+            if (node != null && node.id().equals(member.tag("id"))) {
+                deregister(member.name(), "revoked", done);
+            } else {
+                done.accept(true);
+            }
+            return;
+        }
         if (server == null) {
             dropServerService(member, () -> register(member, null, done));
             return;
@@ -373,16 +415,15 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
                         applied -> done.accept(true)));
     }
 
-    private void handleFailed(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
+    private void handleFailed(MemberEntry entry, Consumer<Boolean> done) {
         if (paused) {
             done.accept(true);
             return;
         }
-        MemberEntry entry = MemberEntry.of(member, server);
         StateSnapshot state = consensus.snapshot();
         if (!entry.isKnownIn(state)) {
             LOG.atInfo()
-                    .addKeyValue("member", member.name())
+                    .addKeyValue("member", entry.node())
                     .addKeyValue("partition", "default")
                     .log("ignoring failed event for member because it does not exist in the catalog");
             done.accept(true);
@@ -392,7 +433,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             done.accept(true);
             return;
         }
-        log("member failed, marking health critical", member.name());
+        log("member failed, marking health critical", entry.node());
         writes.write(term, MessageType.REGISTER, entry.registerFailed(), LOG, FAILURE, applied -> done.accept(true));
     }
 
@@ -409,6 +450,10 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         Node node = CatalogReads.node(state, name);
         if (node == null || CatalogReads.check(state, name, HealthCheck.SERF_HEALTH) == null) {
             done.accept(true);
+            return;
+        }
+        if (keptByCleanup.test(name)) {
+            handleFailed(new MemberEntry(datacenter, node.node(), node.id(), node.address(), null), done);
             return;
         }
         handleLeft(name, node.id(), true, "reaped", done);

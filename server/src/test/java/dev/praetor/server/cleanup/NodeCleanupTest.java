@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.event.EventNames;
 import dev.praetor.protocol.settings.CleanupSettings;
 import dev.praetor.server.FakeGossip;
@@ -153,6 +154,49 @@ class NodeCleanupTest {
         assertThat(removed()).isEmpty();
         advance(5);
         assertThat(removed()).containsExactly("c0");
+    }
+
+    /** Elects a leader that has never heard of the first clients, like a server that restarted after they failed. */
+    private void electLeaderThatForgot(int count) {
+        IntStream.range(0, count).forEach(number -> gossip.removeSilently("c" + number));
+        servers.getFirst().close();
+    }
+
+    @Test
+    void pauseSurvivesALeaderThatNeverKnewTheFailedAgents() {
+        failFirst(3);
+        electLeaderThatForgot(4);
+        advance(1_000);
+        assertThat(servers.get(1).node.cleanup().paused()).isTrue();
+        assertThat(removed()).isEmpty();
+        assertThat(CatalogReads.check(servers.getLast().node.consensus().snapshot(), "c3", "serfHealth"))
+                .extracting(HealthCheck::status)
+                .isEqualTo("critical");
+
+        join(0);
+        advance(59);
+        assertThat(removed()).isEmpty();
+        advance(65);
+        assertThat(removed()).containsExactly("c1", "c2", "c3");
+    }
+
+    @Test
+    void forgottenAgentGetsTheWholeTimeout() {
+        failFirst(1);
+        electLeaderThatForgot(1);
+        advance(99);
+        assertThat(removed()).isEmpty();
+        advance(30);
+        assertThat(removed()).containsExactly("c0");
+    }
+
+    @Test
+    void withoutCleanupAForgottenAgentIsReapedAsInConsul() {
+        configure(0, 0.3);
+        failFirst(4);
+        electLeaderThatForgot(4);
+        advance(70);
+        assertThat(removed()).containsExactly("c0", "c1", "c2", "c3");
     }
 
     @Test

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.EnrollmentTag;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.join.EnrolledNode;
+import dev.praetor.model.join.EnrollmentCommand;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.protocol.CatalogMethods;
@@ -17,13 +21,19 @@ import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.auth.NodeTokens;
+import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.session.ListSessions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -189,6 +199,80 @@ class MemberReconcilerTest {
         gossip.alive(FakeGossip.client("WEB-1", OTHER_ID));
         assertThat(node(server, "web-1"))
                 .satisfies(node -> assertThat(node.id()).isEqualTo(ID));
+    }
+
+    @Test
+    void copyCannotTakeTheNodeIdOfALiveAgent() {
+        TestServer server = leader();
+        gossip.alive(FakeGossip.client("original", ID));
+        gossip.alive(FakeGossip.client("copy", ID));
+        server.advance(Duration.ofMinutes(2));
+        RegisterRequest sync = new RegisterRequestBuilder()
+                .node("copy")
+                .id(ID)
+                .address("10.0.0.2")
+                .skipNodeUpdate(true)
+                .build();
+
+        assertThat(server.rejection(CatalogMethods.REGISTER, sync))
+                .startsWith("Node \"copy\" cannot use the node ID \"" + ID
+                        + "\", which belongs to the live agent \"original\"");
+        assertThat(node(server, "copy")).isNull();
+        assertThat(serfHealth(server, "original").status()).isEqualTo("passing");
+
+        // This is also how a rename looks: the old name stays alive until its failure is detected.
+        gossip.failed("original");
+        assertThat(node(server, "original")).isNull();
+        assertThat(serfHealth(server, "copy").status()).isEqualTo("passing");
+    }
+
+    @Test
+    void copyOfAServerThatLeavesDoesNotRemoveTheOriginalFromRaft() {
+        try (TestCluster three = new TestCluster(3)) {
+            TestServer server = three.start(0);
+            three.start(1);
+            three.start(2);
+            server.advance(TestCluster.ELECTION.plusSeconds(5));
+
+            three.gossip.alive(FakeGossip.server("copy", TestCluster.id(1), 8400, Map.of()));
+            three.gossip.left("copy");
+
+            assertThat(server.node.consensus().members()).hasSize(3);
+            assertThat(node(server, "server-1")).isNotNull();
+        }
+    }
+
+    @Test
+    void revokedMemberStaysOutOfTheCatalog() {
+        TestServer server = leader();
+        Instant now = Instant.ofEpochMilli(cluster.clock.wallMillis());
+        EnrolledNode enrolled = new EnrolledNode("web-1", OTHER_ID, false, 0, 0);
+        EnrollmentCommand init = EnrollmentCommand.init(
+                NodeCertificates.newAuthority("dc1", "consul", Duration.ofHours(1), now),
+                enrolled,
+                NodeTokens.create(enrolled, "dc1", now));
+        server.node.consensus().apply(new Command(JoinStateModule.ENROLLMENT, init), Consensus.ANY_TERM);
+
+        joinWithEnrollment("web-1", ID, "44444444-replaced");
+        joinWithEnrollment("removed", new UUID(1, 1).toString(), OTHER_ID);
+        joinWithEnrollment("manual", new UUID(1, 2).toString(), "");
+        server.advance(Duration.ofMinutes(2));
+        assertThat(node(server, "web-1")).isNull();
+        assertThat(node(server, "removed")).isNull();
+        assertThat(node(server, "manual")).isNotNull();
+
+        joinWithEnrollment("web-1", ID, OTHER_ID);
+        assertThat(serfHealth(server, "web-1").status()).isEqualTo("passing");
+    }
+
+    private void joinWithEnrollment(String name, String id, String enrollmentId) {
+        dev.praetor.gossip.Member client = FakeGossip.client(name, id);
+        gossip.alive(new dev.praetor.gossip.Member(
+                name,
+                client.address(),
+                EnrollmentTag.addTo(client.tags(), enrollmentId),
+                client.status(),
+                client.versions()));
     }
 
     @Test

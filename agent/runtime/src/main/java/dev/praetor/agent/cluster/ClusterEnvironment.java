@@ -20,12 +20,19 @@ public interface ClusterEnvironment {
     /**
      * Opens an agent's gossip pools.
      *
+     * @param enrollmentId the enrollment that its certificate names; empty if it was set up manually
      * @param tls whether its server port supports TLS
      * @param fatal terminates the process if the join fails
      * @throws IOException with Consul's message, if a port cannot be bound or a file is unusable
      */
     GossipPools open(
-            RuntimeConfig config, String nodeId, boolean tls, Metrics metrics, Timers timers, FatalErrorHandler fatal)
+            RuntimeConfig config,
+            String nodeId,
+            String enrollmentId,
+            boolean tls,
+            Metrics metrics,
+            Timers timers,
+            FatalErrorHandler fatal)
             throws IOException;
 
     /** Returns whether servers open a server port and communicate through it. */

@@ -14,6 +14,7 @@ import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.cluster.CapacityTag;
+import dev.praetor.gossip.cluster.EnrollmentTag;
 import dev.praetor.gossip.cluster.LoggedJoin;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
@@ -81,7 +82,13 @@ public final class GossipPools implements AutoCloseable {
      *     data directory is unusable
      */
     public static GossipPools open(
-            RuntimeConfig config, String nodeId, boolean tls, Metrics metrics, Timers timers, FatalErrorHandler fatal)
+            RuntimeConfig config,
+            String nodeId,
+            String enrollmentId,
+            boolean tls,
+            Metrics metrics,
+            Timers timers,
+            FatalErrorHandler fatal)
             throws IOException {
         NetworkConfig.Ports ports = config.network().ports();
         String datacenter = config.node().datacenter();
@@ -104,7 +111,8 @@ public final class GossipPools implements AutoCloseable {
                 config.settings().get(ServerKeys.READ_REPLICA) && !config.node().bootstrap()
                         ? ServerTags.asReadReplica(tags.lan())
                         : tags.lan();
-        Map<String, String> allTags = PeerPortTag.addTo(CapacityTag.addTo(lanTags), config);
+        Map<String, String> allTags =
+                PeerPortTag.addTo(CapacityTag.addTo(EnrollmentTag.addTo(lanTags, enrollmentId)), config);
         Advertisement advertisement = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
                 ? Advertisement.besideConsul(datacenter, allTags, stage)
                 : new Advertisement(
@@ -213,24 +221,26 @@ public final class GossipPools implements AutoCloseable {
      *     the data directory is unusable
      */
     public static GossipPools openClient(
-            RuntimeConfig config, String nodeId, Metrics metrics, Timers timers, FatalErrorHandler fatal)
+            RuntimeConfig config,
+            String nodeId,
+            String enrollmentId,
+            Metrics metrics,
+            Timers timers,
+            FatalErrorHandler fatal)
             throws IOException {
         String datacenter = config.node().datacenter();
         ClientTags tags =
                 new ClientTags(datacenter, nodeId, config.settings().get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT));
+        Map<String, String> lanTags = PraetorTag.addTo(EnrollmentTag.addTo(tags.lan(), enrollmentId));
         PoolHub events = new PoolHub();
         events.add(new ClientLog());
         Pool lan = lan(config)
-                .open(
-                        PraetorTag.addTo(tags.lan()),
-                        new LanRule(datacenter, config.node().name(), nodeId, () -> false),
-                        events,
-                        metrics);
+                .open(lanTags, new LanRule(datacenter, config.node().name(), nodeId, () -> false), events, metrics);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
         servers.refresh();
         events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
-        RecoveryWitness witness = new RecoveryWitness(lan, PraetorTag.addTo(tags.lan()));
+        RecoveryWitness witness = new RecoveryWitness(lan, lanTags);
         events.add(witness);
         witness.refresh();
         RetryJoin join = retryJoin("LAN", lan, config.gossip().lan(), () -> {}, timers, fatal);

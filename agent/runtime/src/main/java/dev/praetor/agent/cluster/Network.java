@@ -20,11 +20,17 @@ public enum Network implements ClusterEnvironment {
 
     @Override
     public GossipPools open(
-            RuntimeConfig config, String nodeId, boolean tls, Metrics metrics, Timers timers, FatalErrorHandler fatal)
+            RuntimeConfig config,
+            String nodeId,
+            String enrollmentId,
+            boolean tls,
+            Metrics metrics,
+            Timers timers,
+            FatalErrorHandler fatal)
             throws IOException {
         return config.node().server()
-                ? GossipPools.open(config, nodeId, tls, metrics, timers, fatal)
-                : GossipPools.openClient(config, nodeId, metrics, timers, fatal);
+                ? GossipPools.open(config, nodeId, enrollmentId, tls, metrics, timers, fatal)
+                : GossipPools.openClient(config, nodeId, enrollmentId, metrics, timers, fatal);
     }
 
     @Override

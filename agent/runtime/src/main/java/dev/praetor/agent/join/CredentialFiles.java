@@ -23,6 +23,8 @@ import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.server.join.NodeCertificates;
+import dev.praetor.server.join.NodeClaim;
+import dev.praetor.state.table.Names;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -61,6 +63,20 @@ public record CredentialFiles(Path directory) {
     public static @Nullable CredentialFiles of(RuntimeConfig config) {
         String directory = config.settings().get(EnrollmentKeys.DIRECTORY);
         return directory.isEmpty() ? null : new CredentialFiles(Path.of(directory));
+    }
+
+    /** Returns the ID of the enrollment that an agent's certificate names for its node name, or an empty string. */
+    public static String enrollmentId(RuntimeConfig config) {
+        CredentialFiles files = of(config);
+        try {
+            NodeClaim claim = files == null
+                    ? null
+                    : NodeClaim.of(files.readCredentials().certificate().names().uris());
+            return claim != null && Names.same(claim.name(), config.node().name()) ? claim.id() : "";
+        } catch (IOException unreadable) {
+            // Certificate renewal reports this.
+            return "";
+        }
     }
 
     /** Returns the addresses that an agent's certificate should name. */

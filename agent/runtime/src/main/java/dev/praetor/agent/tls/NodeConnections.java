@@ -39,7 +39,7 @@ public final class NodeConnections {
         channel.closeFuture().addListener(_ -> open.remove(channel));
         return revoked.test(claim)
                 ? "the certificate of node " + GoQuote.quote(claim.name())
-                        + " is revoked, because the node was removed or replaced"
+                        + " is revoked, because the node was removed or replaced; join it again with a new join token"
                 : null;
     }
 

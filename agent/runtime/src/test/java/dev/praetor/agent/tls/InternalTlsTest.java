@@ -8,6 +8,7 @@ import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.config.TlsVersion;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogSystem;
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.CertificateContent;
@@ -21,8 +22,10 @@ import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.RpcObserver;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
+import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.DialListener;
 import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.client.PoolSettings;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
@@ -193,6 +196,28 @@ class InternalTlsTest {
         assertLogged("the certificate of node \"s2\" is revoked");
         assertThat(raft(new LiveTransport(() -> other, outbound)))
                 .contains("the certificate of node \"s1\" is revoked");
+    }
+
+    @Test
+    void revokedNodeIsToldWhyAndGetsNoResponse() throws Exception {
+        serverSecurity = enrolled("s1");
+        connections.enforce(claim -> claim.name().equals("s2"));
+        CompletableFuture<Outcome<byte[]>> outcome = new CompletableFuture<>();
+
+        try (ConnectionPool pool = new ConnectionPool(new Dialer(loops, enrolled("s2")), PoolSettings.CLIENT)) {
+            byte[] nil = {(byte) 0xc0};
+            pool.call(new ServerAddress("dc1", "s1", address, true), "Status.Ping", nil, Duration.ofMinutes(1))
+                    .whenDone(outcome::complete);
+
+            assertThat(outcome.get())
+                    .isInstanceOfSatisfying(
+                            Outcome.Failure.class,
+                            failure -> assertThat(failure.cause())
+                                    .hasMessage(
+                                            "Permission denied: the certificate of node \"s2\" is revoked, because the"
+                                                    + " node was removed or replaced; join it again with a new join"
+                                                    + " token"));
+        }
     }
 
     @Test

@@ -22,7 +22,11 @@ public final class CatalogModule implements ServerModule {
 
         registry.method(
                 CatalogMethods.REGISTER,
-                new CatalogRegister(proposals, new VirtualIpActivation(context), context.agentlessReserved()));
+                new CatalogRegister(
+                        proposals,
+                        new VirtualIpActivation(context),
+                        context.agentlessReserved(),
+                        context.pools().lan()));
         registry.method(CatalogMethods.DEREGISTER, new CatalogDeregister(proposals));
         registry.method(
                 CatalogMethods.LIST_DATACENTERS, new CatalogListDatacenters(context.pools(), context.datacenter()));

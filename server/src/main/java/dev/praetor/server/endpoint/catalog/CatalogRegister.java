@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.catalog;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Submission;
+import dev.praetor.gossip.Pool;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
@@ -19,6 +20,8 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.SharedNodeRules;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
+import dev.praetor.server.members.MemberIdentity;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.modules.MessageType;
@@ -33,11 +36,14 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
     private final Proposals proposals;
     private final VirtualIpActivation virtualIps;
     private final BooleanSupplier agentlessReserved;
+    private final Pool lan;
 
-    public CatalogRegister(Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved) {
+    public CatalogRegister(
+            Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved, Pool lan) {
         this.proposals = proposals;
         this.virtualIps = virtualIps;
         this.agentlessReserved = agentlessReserved;
+        this.lan = lan;
     }
 
     @Override
@@ -50,6 +56,7 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
         Reply<Submission.Applied> written =
                 proposals.proposeToCatalog(GatedFields.command(MessageType.REGISTER, prepared), permissions, state -> {
                     CatalogPermissions.require(permissions, prepared, state);
+                    requireNoIdConflict(prepared, state);
                     if (shared) {
                         requireSharedNodeRules(prepared, state);
                     }
@@ -57,6 +64,13 @@ public final class CatalogRegister implements ServiceMethod<RegisterRequest, Not
         return virtualIps
                 .after(written, VirtualIpActivation.usesMesh(prepared.service()))
                 .map(applied -> RpcResponse.written(Nothing.INSTANCE, applied.index()));
+    }
+
+    private void requireNoIdConflict(RegisterRequest request, StateSnapshot state) {
+        String conflict = MemberIdentity.idConflict(state, lan, request.node(), request.id());
+        if (conflict != null && !(request.skipNodeUpdate() && CatalogReads.node(state, request.node()) != null)) {
+            throw new RpcException(conflict);
+        }
     }
 
     private void requireAllowedOnAgentless(RegisterRequest request) {
