@@ -79,6 +79,9 @@ import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
+import dev.praetor.model.settings.SettingsFile;
+import dev.praetor.model.settings.SettingsUpdate;
+import dev.praetor.model.settings.StoredSettings;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.backup.BackupStateModule;
 import dev.praetor.state.command.Command;
@@ -93,9 +96,11 @@ import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
+import dev.praetor.state.settings.SettingsStateModule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -244,6 +249,13 @@ public final class Commands {
                                 new WriteRequest(""))),
                 new Command(MigrationStateModule.MIGRATION, MigrationUpdate.commit(MigrationRecord.INITIAL)),
                 new Command(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("s1", "{}")),
+                new Command(
+                        SettingsStateModule.UPDATE_SETTINGS,
+                        new SettingsUpdate(
+                                new StoredSettings(Map.of("a", "1"), List.of(new SettingsFile("s1", Map.of("a", "1")))),
+                                "{}",
+                                StoredSettings.NONE,
+                                "")),
                 new Command(VirtualIpStateModule.ENABLE_VIRTUAL_IPS, new EnableVirtualIpsRequest(5)),
                 new Command(VirtualIpStateModule.MANUAL_VIRTUAL_IPS, ServiceVirtualIpCodec.ZERO),
                 new Command(KeyTtlCommands.SET_EXPIRING_KEY, new SetExpiringKey(DirEntryCodec.ZERO, true, 1_000)),

@@ -43,6 +43,7 @@ public final class AllMethods {
                     QueryMethods.class,
                     RecoveryMethods.class,
                     SessionMethods.class,
+                    SettingsMethods.class,
                     SidecarMethods.class,
                     StatusMethods.class,
                     TxnMethods.class)

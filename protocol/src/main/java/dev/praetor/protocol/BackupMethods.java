@@ -44,8 +44,8 @@ public final class BackupMethods {
             Codecs.BOOL);
 
     /**
-     * Stores or withdraws a server's schedule, and returns whether it did. No token can authorize this, because a
-     * schedule makes servers write files. Instead, the leader has the named Raft peer confirm the offer.
+     * Declines the schedule that a 0.4.0 server offers during a rolling upgrade, by returning false. Once upgraded, the
+     * server sends it with {@link SettingsMethods#OFFER}.
      */
     public static final Method<ScheduleOffer, Boolean> OFFER = new Method<>(
             "Praetor.OfferBackups",

@@ -22,6 +22,8 @@ import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.recovery.ServerStatusCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
+import dev.praetor.model.settings.SettingsReport;
+import dev.praetor.model.settings.SettingsReportCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
@@ -52,6 +54,18 @@ public final class RecoveryMethods {
                     DCSpecificRequest::datacenter, request -> request.options().token()),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(FindingCodec.INSTANCE));
+
+    /** Returns the receiving server's settings, which {@code doctor} compares. Releases before 0.5.0 lack it. */
+    public static final Method<DCSpecificRequest, SettingsReport> SETTINGS = new Method<>(
+            "Praetor.ServerSettings",
+            Feature.BASELINE,
+            PermissionRules.of(check(OPERATOR, READ)),
+            RateClass.EXEMPT,
+            MethodMetrics.NONE,
+            Routing.leaderless(
+                    DCSpecificRequest::datacenter, request -> request.options().token()),
+            DCSpecificRequestCodec.INSTANCE,
+            SettingsReportCodec.INSTANCE);
 
     /** Plans a recovery from lost quorum. */
     public static final Method<DCSpecificRequest, RecoveryPlan> PLAN = new Method<>(

@@ -11,7 +11,6 @@ import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.auth.TokenResolver;
-import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.SnapshotRpcHandler;
@@ -26,6 +25,7 @@ import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.cleanup.CleanupModule;
 import dev.praetor.server.clock.ClockModule;
 import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.clustersettings.SettingsModule;
 import dev.praetor.server.dispatch.AclChanges;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.endpoint.Proposals;
@@ -113,6 +113,7 @@ public final class ServerNode implements AutoCloseable {
     private final ProbeModule probes;
     private final OperatorModule operator = new OperatorModule();
     private final JoinModule join = new JoinModule();
+    private final SettingsModule clusterSettings = new SettingsModule();
     private final CleanupModule cleanup = new CleanupModule();
     private final BackupModule backups = new BackupModule();
     private final PeeringModule peering = new PeeringModule();
@@ -251,6 +252,7 @@ public final class ServerNode implements AutoCloseable {
     private List<ServerModule> modules(ServerSettings settings, ServerTools tools, boolean migrating) {
         GatewayModule gateways = new GatewayModule();
         return List.of(
+                clusterSettings,
                 new ClockModule(tools.expiry()),
                 new EventModule(),
                 new SnapshotModule(),
@@ -288,7 +290,7 @@ public final class ServerNode implements AutoCloseable {
                         agentless,
                         probes::serverOf),
                 new QueryModule(),
-                new RecoveryModule(ConsensusFactories.directory(settings), backups, migrating),
+                new RecoveryModule(ConsensusFactories.directory(settings), backups, clusterSettings, migrating),
                 new SidecarModule(),
                 gateways,
                 new StatusModule(),
@@ -398,9 +400,12 @@ public final class ServerNode implements AutoCloseable {
         return snapshots;
     }
 
-    /** Sets the snapshots that this server saves while it is the leader. */
-    public void scheduleBackups(BackupConfig config) {
-        backups.configure(config);
+    public BackupModule backups() {
+        return backups;
+    }
+
+    public SettingsModule clusterSettings() {
+        return clusterSettings;
     }
 
     /** Returns the handler for snapshot connections on the server port. */

@@ -48,6 +48,9 @@ final class AgentContext {
     final DeferredComponent<Core> core = new DeferredComponent<>();
     private final AtomicReference<RuntimeConfig> current;
 
+    /** Null on client agents, and until the server has started. */
+    private volatile @Nullable RuntimeConfig inherited;
+
     AgentContext(RuntimeConfig config, String nodeId, AgentTls tls, HostContext host, Lifecycle lifecycle) {
         this.config = config;
         this.nodeId = nodeId;
@@ -71,6 +74,15 @@ final class AgentContext {
 
     RuntimeConfig current() {
         return Objects.requireNonNull(current.get());
+    }
+
+    /** Like {@link #current()}, but on a server, the settings that the cluster owns have the cluster's values. */
+    RuntimeConfig effective() {
+        return Objects.requireNonNullElseGet(inherited, this::current);
+    }
+
+    void inherit(RuntimeConfig effective) {
+        inherited = effective;
     }
 
     /** Returns the node's catalog identity. Only its metadata is reloadable. */

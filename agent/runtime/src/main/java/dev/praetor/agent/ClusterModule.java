@@ -3,7 +3,6 @@ package dev.praetor.agent;
 import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.cluster.GossipPools;
-import dev.praetor.agent.config.CleanupConfig;
 import dev.praetor.agent.config.ServerConfig;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.join.CredentialFiles;
@@ -31,11 +30,7 @@ final class ClusterModule {
                 Start.CORE, () -> await(startup, agent.config.node().role()));
         agent.lifecycle.onStart(Start.JOIN, () -> agent.gossip.created().join(agent.host.ready()));
         agent.lifecycle.onReload(changed -> reload(agent.consensus(), changed.consensus()));
-        agent.lifecycle.onReload(changed -> {
-            if (agent.core.ifCreated() instanceof ServerCore server) {
-                server.node().cleanup().configure(CleanupConfig.of(changed.settings()));
-            }
-        });
+        ClusterSettingsModule.install(agent);
         agent.lifecycle.onStop(Stop.SERVICES, () -> {
             // If another feature failed to start, the core may still be opening its ports and files.
             startup.exceptionally(_ -> null).join();

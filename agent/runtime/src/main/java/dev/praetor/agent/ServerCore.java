@@ -6,12 +6,9 @@ import dev.praetor.agent.autoconfig.ServerEnrollment;
 import dev.praetor.agent.cluster.GatewayFederation;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.ServerNetwork;
-import dev.praetor.agent.config.AgentlessConfig;
-import dev.praetor.agent.config.CleanupConfig;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.ServerConfig;
-import dev.praetor.agent.config.SnapshotAgentConfig;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.join.FirstStart;
@@ -133,7 +130,12 @@ record ServerCore(
             }
             throw failure;
         }
-        node.agentless().configure(AgentlessConfig.of(config));
+        try {
+            ClusterSettingsModule.prepare(agent, node, config).run();
+        } catch (ConfigException invalidEnvironment) {
+            stop(node, network, migration);
+            throw new IllegalArgumentException(invalidEnvironment.text(), invalidEnvironment);
+        }
         // Until there is a leader, the state may not show an agent that already has the name.
         gossip.reserveAgentlessName(
                 () -> !node.consensus().leadership().leaderId().isEmpty()
@@ -161,7 +163,6 @@ record ServerCore(
         ServerCore core = new ServerCore(
                 node, network, router, limiter, new PeerPort(node, limited, agent.clock, agent.timers), migration);
         node.peering().attach(config.settings().get(MeshKeys.PEERING_ENABLED), LeaderStreams::new);
-        node.cleanup().configure(CleanupConfig.of(config.settings()));
         if (enrolled != null) {
             node.join().enable(enrolled);
         }
@@ -175,7 +176,6 @@ record ServerCore(
         if (network != null) {
             core.open(network, config, metrics);
         }
-        core.scheduleBackups(config);
         return core;
     }
 
@@ -199,15 +199,6 @@ record ServerCore(
         } catch (IOException e) {
             close();
             throw new UncheckedIOException("Failed to start RPC layer: " + e.getMessage(), e);
-        }
-    }
-
-    private void scheduleBackups(RuntimeConfig config) {
-        try {
-            node.scheduleBackups(SnapshotAgentConfig.embedded(config.settings(), System.getenv()));
-        } catch (ConfigException invalidEnvironment) {
-            close();
-            throw new IllegalArgumentException(invalidEnvironment.text(), invalidEnvironment);
         }
     }
 
@@ -252,6 +243,10 @@ record ServerCore(
 
     @Override
     public void close() {
+        stop(node, network, migration);
+    }
+
+    private static void stop(ServerNode node, @Nullable ServerNetwork network, @Nullable MigrationModule migration) {
         log.info("consul server down");
         if (migration != null) {
             migration.close();

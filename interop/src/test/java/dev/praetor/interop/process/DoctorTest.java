@@ -65,6 +65,7 @@ final class DoctorTest {
                             "ok leader",
                             "warn quorum",
                             "ok versions",
+                            "ok settings",
                             "ok clock",
                             "ok store",
                             "ok gc",

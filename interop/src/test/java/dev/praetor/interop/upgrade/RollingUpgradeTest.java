@@ -99,12 +99,6 @@ final class RollingUpgradeTest {
                 assertTtlIsUnavailable(last, first.agent(), second.agent(), client);
             }
         }
-        if (!(previousFeatures instanceof List<?> known && known.contains(Feature.AGENTLESS.name()))) {
-            for (Server leader : List.of(first, last)) {
-                transferLeadership(leader);
-                assertAgentlessIsUnavailable(first.agent(), second.agent());
-            }
-        }
         transferLeadership(last);
         restart(last, current);
         assertFeatures(Features.SUPPORTED.stream().map(Feature::name).sorted().toList(), last.agent(), client);
@@ -124,6 +118,7 @@ final class RollingUpgradeTest {
 
         // The first use of a feature rules out a downgrade, so it comes last.
         step("upgrading all servers again");
+        flags.add("-hcl=agentless { agent_api = true }");
         for (Server server : servers) {
             restart(server, current);
         }
@@ -145,17 +140,6 @@ final class RollingUpgradeTest {
 
     private static HttpResponse<String> register(TestAgent server) {
         return server.put("/v1/agent/service/register", "{\"Name\":\"leased\",\"Check\":{\"TTL\":\"1h\"}}");
-    }
-
-    private static void assertAgentlessIsUnavailable(TestAgent... upgraded) {
-        for (TestAgent server : upgraded) {
-            eventually("a 501 for agentless").untilAsserted(() -> {
-                HttpResponse<String> response = register(server);
-                assertThat(response.statusCode()).as(response.body()).isEqualTo(501);
-                assertThat(response.body()).contains("agentless");
-            });
-            assertThat(server.get("/v1/catalog/services?stale").body()).doesNotContain("leased");
-        }
     }
 
     private void assertClusterOwnsRegistration() {
@@ -222,11 +206,7 @@ final class RollingUpgradeTest {
 
     private void start(Server server, Release release) {
         step("starting " + server + " with " + release.name());
-        List<String> all = new ArrayList<>(flags);
-        if (!release.equals(previous)) {
-            all.add("-hcl=agentless { agent_api = true }");
-        }
-        server.start(release, all);
+        server.start(release, flags);
         awaitHealthy();
         awaitWrites();
     }

@@ -10,6 +10,8 @@ import java.util.List;
  * @param checkCidrs the networks that probes may connect to
  * @param updateInterval the minimum time between writes that change only a check's output
  * @param outputMaxSize in bytes
+ * @param suspended whether the cluster owns instances although nothing sets {@code agent_api}, as after a restore. The
+ *     defaults could then delete healthy instances or probe forbidden networks, so no lease runs and they are not probed
  */
 public record AgentlessSettings(
         boolean agentApi,
@@ -19,7 +21,8 @@ public record AgentlessSettings(
         int maxChecks,
         Duration updateInterval,
         int outputMaxSize,
-        boolean discardOutput) {
+        boolean discardOutput,
+        boolean suspended) {
 
     public static final Duration MIN_LEASE = Duration.ofSeconds(5);
 
@@ -35,6 +38,42 @@ public record AgentlessSettings(
 
     public AgentlessSettings {
         checkCidrs = List.copyOf(checkCidrs);
+    }
+
+    /** Creates settings that are not suspended. */
+    public AgentlessSettings(
+            boolean agentApi,
+            boolean externalNodes,
+            Duration defaultLease,
+            List<String> checkCidrs,
+            int maxChecks,
+            Duration updateInterval,
+            int outputMaxSize,
+            boolean discardOutput) {
+        this(
+                agentApi,
+                externalNodes,
+                defaultLease,
+                checkCidrs,
+                maxChecks,
+                updateInterval,
+                outputMaxSize,
+                discardOutput,
+                false);
+    }
+
+    /** Returns suspended settings. The agent API stays on, because a 404 would make clients register locally. */
+    public AgentlessSettings suspend() {
+        return new AgentlessSettings(
+                true,
+                externalNodes,
+                defaultLease,
+                checkCidrs,
+                maxChecks,
+                updateInterval,
+                outputMaxSize,
+                discardOutput,
+                true);
     }
 
     /** Returns the lease of a check with the given {@code DeregisterCriticalServiceAfter}. */

@@ -9,8 +9,6 @@ import dev.praetor.model.wire.GoStruct;
  * @param disabled whether its configuration sets {@code embedded = false}
  * @param scheduled whether it has a schedule, either its own or an inherited one
  * @param problem what is wrong with that schedule, as a phrase that follows the node name; empty if nothing is
- * @param offerDigest the {@link ScheduleOffer#digest} of its offer
  */
 @GoStruct("BackupReadiness")
-public record BackupReadiness(
-        boolean configured, boolean disabled, boolean scheduled, String problem, String offerDigest) {}
+public record BackupReadiness(boolean configured, boolean disabled, boolean scheduled, String problem) {}

@@ -17,6 +17,7 @@ public record Finding(@Key("ID") String id, String level, String message, String
             "leader",
             "quorum",
             "versions",
+            "settings",
             "clock",
             "disk",
             "store",

@@ -17,7 +17,7 @@ public record Feature(String name) {
     /** The status of scheduled snapshots. */
     public static final Feature BACKUP = new Feature("backup");
 
-    /** The snapshot schedule that servers without their own inherit. */
+    /** The shared snapshot schedule of 0.4.0, which {@link #SETTINGS} takes over. */
     public static final Feature BACKUP_SCHEDULE = new Feature("backup-schedule");
 
     /** Auth methods of type {@code oidc}. */
@@ -52,6 +52,9 @@ public record Feature(String name) {
 
     /** Registrations that the cluster owns, and checks that servers run. */
     public static final Feature AGENTLESS = new Feature("agentless");
+
+    /** The settings that the cluster owns. */
+    public static final Feature SETTINGS = new Feature("settings");
 
     public boolean isGated() {
         return !equals(BASELINE);

@@ -16,6 +16,7 @@ public final class Features {
             Feature.MESH,
             Feature.MIGRATION,
             Feature.PEERING,
+            Feature.SETTINGS,
             Feature.TTL,
             Feature.ZONES,
             Feature.OIDC,

@@ -12,6 +12,9 @@ import java.util.List;
  */
 public record HistorySettings(boolean enabled, Duration maxAge, long maxBytes, List<String> excludePrefixes) {
 
+    /** The name of the cluster-owned setting that holds the excluded prefixes. */
+    public static final String EXCLUDE_PREFIXES = "history.exclude_prefixes";
+
     public static final HistorySettings DEFAULT =
             new HistorySettings(true, Duration.ofDays(7), 256 << 20, List.of("vault/", "_rexec/"));
 

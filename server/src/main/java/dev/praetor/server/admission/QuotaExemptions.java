@@ -18,6 +18,7 @@ import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
+import dev.praetor.state.settings.SettingsStateModule;
 import java.util.Set;
 
 /** The commands that a full store accepts without measuring them. Every other command is subject to the quota. Pure. */
@@ -38,7 +39,7 @@ final class QuotaExemptions {
             CaStateModule.CONNECT_CA_LEAF,
             MigrationStateModule.MIGRATION,
             BackupStateModule.REPORT_BACKUPS,
-            BackupStateModule.SHARE_BACKUP_SCHEDULE,
+            SettingsStateModule.UPDATE_SETTINGS,
             VirtualIpStateModule.ENABLE_VIRTUAL_IPS,
             // Joining a larger server is a way out of a full store.
             JoinStateModule.JOIN_TOKEN,

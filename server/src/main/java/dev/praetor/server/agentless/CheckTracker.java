@@ -95,6 +95,7 @@ public final class CheckTracker implements LeaderTask {
 
     private volatile Consumer<String> leaseResetListener = _ -> {};
     private boolean acceptingHeartbeats;
+    private boolean suspended;
     private boolean sweepScheduled;
     private boolean flushScheduled;
     private boolean failing;
@@ -372,13 +373,20 @@ public final class CheckTracker implements LeaderTask {
         return new TryAgainException(ErrorCode.NO_LEADER, "No cluster leader");
     }
 
-    /** Returns the settings. If they have turned the agent API on, it first restarts the TTLs that nobody could renew. */
+    /**
+     * Returns the settings. If they have turned the agent API on, it first restarts the TTLs that nobody could renew. The
+     * end of a suspension restarts every lease.
+     */
     private AgentlessSettings leaseSettings() {
         AgentlessSettings current = settings.get();
         if (current.agentApi() && !acceptingHeartbeats) {
             checks.values().stream().filter(TrackedCheck::hasTtl).forEach(check -> check.restart(time.now()));
         }
+        if (suspended && !current.suspended()) {
+            checks.values().forEach(check -> check.restart(time.now()));
+        }
         acceptingHeartbeats = current.agentApi();
+        suspended = current.suspended();
         return current;
     }
 

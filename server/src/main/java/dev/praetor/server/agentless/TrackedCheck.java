@@ -164,7 +164,7 @@ final class TrackedCheck {
     /** Returns the nanoseconds until the instance expires, or {@link Long#MAX_VALUE} if no lease is running. */
     long leaseLeft(AgentlessSettings settings, long now) {
         boolean heartbeatsRefused = hasTtl() && !settings.agentApi();
-        return hasService && rules.leased() && leaseStartedAt != NEVER && !heartbeatsRefused
+        return hasService && rules.leased() && leaseStartedAt != NEVER && !heartbeatsRefused && !settings.suspended()
                 ? settings.lease(rules.deregisterAfter()).toNanos() - (now - leaseStartedAt)
                 : Long.MAX_VALUE;
     }

@@ -1,6 +1,5 @@
 package dev.praetor.server.backup;
 
-import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.Submission;
@@ -22,20 +21,17 @@ import dev.praetor.state.backup.BackupTable;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Scheduled snapshots and their status. */
 public final class BackupModule implements ServerModule {
 
     private static final int MAX_REPORT_BYTES = 64 << 10;
 
-    private static final Duration SHARING_INTERVAL = Duration.ofSeconds(2);
-    private static final Logger LOG = LoggerFactory.getLogger("agent.snapshot");
+    private static final Duration INSPECTION_INTERVAL = Duration.ofSeconds(2);
 
     private volatile @Nullable ServerContext context;
     private volatile @Nullable EmbeddedBackups task;
-    private volatile @Nullable ScheduleSharing sharing;
+    private volatile @Nullable EffectivePlan plan;
     private volatile boolean stopped;
 
     @Override
@@ -47,10 +43,7 @@ public final class BackupModule implements ServerModule {
         registry.method(
                 BackupMethods.REPORT,
                 (request, _) -> report(context.proposals(), request.report()).map(_ -> Responses.unshared(true)));
-        registry.method(BackupMethods.OFFER, (offer, _) -> {
-            ScheduleSharing current = sharing;
-            return (current == null ? Reply.of(false) : current.accept(offer)).map(Responses::unshared);
-        });
+        registry.method(BackupMethods.OFFER, (_, _) -> Reply.of(Responses.unshared(false)));
         registry.beforeRaftStops(() -> stopped = true);
         this.context = context;
         task = registry.leaderTask(
@@ -59,34 +52,40 @@ public final class BackupModule implements ServerModule {
     }
 
     /**
-     * Sets this server's own configuration. Call once, after the server has started. Thread-safe.
+     * Sets the schedule, once the server has started and after each change. Thread-safe, and does not block.
+     *
+     * @param config this server's own block
+     * @param schedule the cluster's block as JSON; empty if it has none
      */
-    public void configure(BackupConfig config) {
-        ScheduleSharing created = new ScheduleSharing(Objects.requireNonNull(context), config);
-        sharing = created;
-        share(created);
+    public synchronized void configure(BackupConfig config, String schedule) {
+        String settings = config.disabled() ? "" : schedule;
+        EffectivePlan previous = plan;
+        EffectivePlan current = previous != null
+                ? previous
+                : new EffectivePlan(Objects.requireNonNull(context).settings().dataDirectory(), config);
+        current.configure(config, settings);
+        plan = current;
+        Objects.requireNonNull(task).refresh(current);
+        Objects.requireNonNull(context)
+                .timers()
+                .schedule(Duration.ZERO, () -> Tasks.run("backup", current::inspectDirectories));
+        if (previous == null) {
+            scheduleInspection(current);
+        }
     }
 
     /** Returns null until this server is configured. Thread-safe. */
     public @Nullable BackupReadiness readiness() {
-        ScheduleSharing current = sharing;
+        EffectivePlan current = plan;
         return current == null ? null : current.readiness();
     }
 
-    private void share(ScheduleSharing current) {
-        if (stopped) {
-            return;
-        }
-        Tasks.run("backup", () -> {
-            Objects.requireNonNull(task).refresh(current.plan());
-            current.plan().inspectDirectories();
-        });
-        Reply.done().then(_ -> current.offer()).whenDone(outcome -> {
-            // Failures are routine during elections and upgrades, and doctor reports a lasting one.
-            if (outcome instanceof Outcome.Failure<Boolean>(Throwable cause)) {
-                LOG.atDebug().addKeyValue("error", cause.getMessage()).log("failed to share the snapshot schedule");
+    private void scheduleInspection(EffectivePlan current) {
+        Objects.requireNonNull(context).timers().schedule(INSPECTION_INTERVAL, () -> {
+            if (!stopped) {
+                scheduleInspection(current);
+                Tasks.run("backup", current::inspectDirectories);
             }
-            Objects.requireNonNull(context).timers().schedule(SHARING_INTERVAL, () -> share(current));
         });
     }
 

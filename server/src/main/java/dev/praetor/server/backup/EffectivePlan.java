@@ -1,15 +1,11 @@
 package dev.praetor.server.backup;
 
-import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.task.Tasks;
-import dev.praetor.consensus.Consensus;
 import dev.praetor.model.backup.BackupReadiness;
-import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.protocol.snapshot.LocalDestination;
-import dev.praetor.state.backup.BackupTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,46 +14,42 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The plan that this server runs as the leader: its own, or else the cluster's. Thread-safe. */
+/** The plan that this server runs as the leader. Thread-safe. */
 final class EffectivePlan {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.snapshot");
 
-    private final BackupConfig config;
-    private final Consensus consensus;
     private final @Nullable Path dataDirectory;
     private final AtomicBoolean inspecting = new AtomicBoolean();
     private volatile String directoryProblem = "";
 
-    private @Nullable SharedSchedule shared;
+    private BackupConfig config;
     private String settings = "";
-    private BackupPlan plan = BackupPlan.NONE;
 
-    EffectivePlan(BackupConfig config, Consensus consensus, @Nullable Path dataDirectory) {
-        this.config = config;
-        this.consensus = consensus;
+    /** Null until the settings are parsed, which the apply thread leaves to the first reader. */
+    private @Nullable BackupPlan plan;
+
+    EffectivePlan(@Nullable Path dataDirectory, BackupConfig config) {
         this.dataDirectory = dataDirectory;
+        this.config = config;
+    }
+
+    /** @param schedule the block that applies, as JSON; empty for none */
+    synchronized void configure(BackupConfig own, String schedule) {
+        config = own;
+        if (!schedule.equals(settings)) {
+            settings = schedule;
+            plan = null;
+            directoryProblem = "";
+        }
     }
 
     /** Returns the same instance until the settings change. */
     synchronized BackupPlan get() {
-        shared = readShared();
-        String current = shared != null && config.settings().isEmpty() && !config.disabled()
-                ? shared.settings()
-                : config.settings();
-        if (!current.equals(settings)) {
-            settings = current;
-            plan = current.isEmpty() ? BackupPlan.NONE : parse(current);
+        if (plan == null) {
+            plan = settings.isEmpty() ? BackupPlan.NONE : parse(settings);
         }
         return plan;
-    }
-
-    private @Nullable SharedSchedule readShared() {
-        try {
-            return BackupTable.shared(consensus.snapshot());
-        } catch (MemoryLimitException installingSnapshot) {
-            return shared;
-        }
     }
 
     private BackupPlan parse(String json) {
@@ -69,21 +61,16 @@ final class EffectivePlan {
         }
     }
 
-    synchronized BackupReadiness readiness(String offerDigest) {
+    synchronized BackupReadiness readiness() {
         boolean scheduled = !get().destinations().isEmpty();
-        return new BackupReadiness(
-                !config.settings().isEmpty(), config.disabled(), scheduled, problem(scheduled), offerDigest);
+        return new BackupReadiness(!config.settings().isEmpty(), config.disabled(), scheduled, problem(scheduled));
     }
 
     private String problem(boolean scheduled) {
-        if (!scheduled) {
-            return settings.isEmpty() ? "" : "cannot use the cluster's schedule (see its log)";
+        if (scheduled) {
+            return directoryProblem;
         }
-        return directoryProblem.isEmpty()
-                        && shared != null
-                        && !shared.settings().equals(settings)
-                ? "has a snapshot_agent block that differs from the cluster's schedule"
-                : directoryProblem;
+        return settings.isEmpty() ? "" : "cannot use the cluster's schedule (see its log)";
     }
 
     /** Checks the local destinations in the background, because a network file system can hang. */

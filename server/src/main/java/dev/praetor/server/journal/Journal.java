@@ -46,9 +46,13 @@ public final class Journal implements CommitListener {
     private final @Nullable JournalDirectory directory;
     private final Clock clock;
     private final StepDetector clockSteps;
+    private final Exclusions exclusions;
     private final Set<Runnable> followers = ConcurrentHashMap.newKeySet();
 
     private JournalWriter writer;
+
+    /** The prefixes that were last passed to the manifest. */
+    private @Nullable List<String> excluded;
 
     /** A store on disk that has failed and must be closed. */
     private @Nullable SegmentStore abandoned;
@@ -80,7 +84,8 @@ public final class Journal implements CommitListener {
         writer = open();
         writer.manifest.steps.addIfFell(
                 writer.lastRecord, writer.manifest.millis, Long.MAX_VALUE, clockSteps.wallMillis());
-        writer.manifest.exclude(settings.excludePrefixes());
+        exclusions = new Exclusions(settings.excludePrefixes());
+        excludeUnlessReplaying(0);
         lastRecord = writer.lastRecord;
         latestMillis = writer.manifest.millis;
     }
@@ -118,9 +123,11 @@ public final class Journal implements CommitListener {
             @Unsigned long previous = state.index();
             for (CommandChanges command : changes.commands()) {
                 if (isNew(command.index(), command.command(), previous)) {
+                    exclude();
                     writer.record(command, clock);
                     epoch += command.command().request() instanceof EraseRequest ? 1 : 0;
                 }
+                exclusions.follow(command);
                 previous = command.index();
             }
         });
@@ -129,6 +136,7 @@ public final class Journal implements CommitListener {
     @Override
     public void restored(StateSnapshot snapshot, Command command) {
         advance(snapshot, () -> {
+            exclusions.follow(snapshot);
             if (isNew(snapshot.index(), command, state.index())) {
                 writer.recordRestore(state.index(), snapshot.index(), command, clock);
             }
@@ -139,6 +147,7 @@ public final class Journal implements CommitListener {
     @Override
     public void replaced(StateSnapshot snapshot) {
         advance(snapshot, () -> {
+            exclusions.follow(snapshot);
             boolean installed = onMaintenanceNeeded != null && snapshot.index() != state.index();
             if (installed || snapshot.index() > writer.manifest.head) {
                 restart(snapshot.index());
@@ -165,6 +174,27 @@ public final class Journal implements CommitListener {
         return true;
     }
 
+    /** Sets the excluded prefixes of this server's own files, after a reload. */
+    public synchronized void exclude(List<String> prefixes) {
+        exclusions.configure(prefixes);
+        excludeUnlessReplaying(state.index());
+    }
+
+    /** During a replay, the manifest is newer than the state, and an old list would hide later records for good. */
+    private void excludeUnlessReplaying(@Unsigned long index) {
+        if (index >= writer.manifest.head) {
+            exclude();
+        }
+    }
+
+    private void exclude() {
+        List<String> prefixes = exclusions.current();
+        if (!prefixes.equals(excluded)) {
+            excluded = prefixes;
+            epoch += writer.manifest.exclude(prefixes) ? 1 : 0;
+        }
+    }
+
     private void restart(@Unsigned long index) {
         epoch++;
         noteProgress();
@@ -180,6 +210,7 @@ public final class Journal implements CommitListener {
                 record(snapshot.index(), recording);
             }
             writer.manifest.head = Math.max(writer.manifest.head, snapshot.index());
+            excludeUnlessReplaying(snapshot.index());
             latestMillis = writer.manifest.millis;
             lastRecord = settings.enabled() ? writer.lastRecord : snapshot.index();
             state = snapshot;

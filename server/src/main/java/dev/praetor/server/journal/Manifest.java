@@ -71,13 +71,26 @@ final class Manifest {
         return record;
     }
 
-    /** Applies the configured exclusions. A prefix that is no longer excluded is recorded from now on. */
-    void exclude(List<String> prefixes) {
+    /**
+     * Applies the configured exclusions. A prefix that is no longer excluded is recorded from now on. The earlier records
+     * of a new prefix are hidden for good, so their values are erased.
+     *
+     * @return whether there is anything new to erase
+     */
+    boolean exclude(List<String> prefixes) {
         long floor = section(Section.KEYS).floor;
+        boolean erasing = false;
+        for (String prefix : prefixes) {
+            if (!section(Section.KEYS).segments.isEmpty() && !isExcluded(Bytes.of(prefix), head)) {
+                erasures.add(new KeyRule(new NameFilter(Bytes.of(prefix), true), head));
+                erasing = true;
+            }
+        }
         exclusions.replaceAll(rule -> new KeyRule(rule.keys(), Math.min(rule.through(), head)));
         exclusions.removeIf(rule ->
                 rule.through() <= floor || prefixes.contains(rule.keys().name().utf8()));
         prefixes.forEach(prefix -> exclusions.add(new KeyRule(new NameFilter(Bytes.of(prefix), true), Long.MAX_VALUE)));
+        return erasing;
     }
 
     /** Whether the changes of a key at an index are not recorded. */

@@ -50,6 +50,7 @@ final class ProbeFeed {
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final AtomicBoolean probesOwned = new AtomicBoolean();
     private volatile boolean probesExternal;
+    private boolean suspended;
     private boolean closed;
 
     ProbeFeed(ServerContext context, AgentlessModule agentless, ProbeCalls calls, Executor leaderExecutor) {
@@ -126,6 +127,10 @@ final class ProbeFeed {
 
     private void applySettings() {
         gateSchedule.cancel();
+        if (suspended != agentless.settings().suspended()) {
+            suspended = !suspended;
+            markNode(state(), Agentless.NODE);
+        }
         if (!agentless.settings().externalNodes()) {
             probesExternal = false;
             external.stopAll();
@@ -200,7 +205,7 @@ final class ProbeFeed {
     private void updateOwned(StateSnapshot state, CheckKey key) {
         HealthCheck row = CatalogReads.check(state, key.node(), key.checkId());
         StoredDefinition stored = CheckDefinitions.get(state, key.checkId());
-        if (row == null || stored == null) {
+        if (row == null || stored == null || agentless.settings().suspended()) {
             coordinator.remove(key);
         } else if (coordinator.runs(key, stored.version())) {
             coordinator.reconcile(key);

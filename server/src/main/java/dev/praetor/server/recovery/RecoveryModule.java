@@ -1,15 +1,20 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.base.Build;
 import dev.praetor.base.metrics.GcPauses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.settings.SettingsReport;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.clustersettings.SettingsModule;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.join.ClusterCaReport;
 import dev.praetor.server.join.DepartedServerCheck;
@@ -24,20 +29,27 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnosis and recovery from lost quorum. */
 public final class RecoveryModule implements ServerModule {
     private static final Duration DOCTOR_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(1);
 
     private final @Nullable Path directory;
     private final BackupModule backups;
+    private final SettingsModule settings;
     private final boolean migrating;
 
     /** @param directory the Raft directory; {@code null} if the log is in memory */
-    public RecoveryModule(@Nullable Path directory, BackupModule backups, boolean migrating) {
+    public RecoveryModule(@Nullable Path directory, BackupModule backups, SettingsModule settings, boolean migrating) {
+        this.settings = settings;
         this.migrating = migrating;
         this.backups = backups;
         this.directory = directory;
@@ -62,7 +74,11 @@ public final class RecoveryModule implements ServerModule {
                         context,
                         request.options().token(),
                         Access.READ,
-                        () -> Reply.of(diagnose(context, servers))));
+                        () -> diagnose(context, servers, request)));
+        registry.method(
+                RecoveryMethods.SETTINGS,
+                (request, _) -> authorized(
+                        servers, context, request.options().token(), Access.READ, () -> Reply.of(settings.report())));
         registry.method(
                 RecoveryMethods.PLAN,
                 (request, _) -> authorized(
@@ -106,8 +122,40 @@ public final class RecoveryModule implements ServerModule {
         });
     }
 
-    private static List<Finding> diagnose(ServerContext context, StatusClient servers) throws InterruptedException {
+    private Reply<List<Finding>> diagnose(ServerContext context, StatusClient servers, DCSpecificRequest request)
+            throws InterruptedException {
         StatusSurvey survey = servers.survey(DOCTOR_TIMEOUT);
+        List<Finding> findings = findings(context, servers, survey);
+        // Without a leader, each server might replay its log to resolve the token.
+        if (context.consensus().leadership().leaderId().isEmpty()) {
+            return Reply.of(findings);
+        }
+        return compareSettings(context, servers, survey, request)
+                .map(found -> Stream.concat(findings.stream(), Stream.of(found)).toList());
+    }
+
+    /** Skips the servers of other releases, which may lack the method or have other defaults. */
+    private Reply<Finding> compareSettings(
+            ServerContext context, StatusClient servers, StatusSurvey survey, DCSpecificRequest request) {
+        Map<String, SettingsReport> reports = new ConcurrentHashMap<>();
+        Set<String> skipped = ConcurrentHashMap.newKeySet();
+        Reply<Boolean> all = Reply.of(true);
+        for (ServerStatus status : survey.statuses()) {
+            if (status.id().equals(context.settings().nodeId())) {
+                reports.put(status.node(), settings.report());
+            } else if (status.version().equals(Build.current().label())) {
+                Reply<Boolean> received = servers.call(status.id(), RecoveryMethods.SETTINGS, request, SETTINGS_TIMEOUT)
+                        .map(report -> reports.put(status.node(), report) == null)
+                        .otherwise(_ -> Reply.of(skipped.add(status.node())));
+                all = all.then(_ -> received);
+            } else {
+                skipped.add(status.node());
+            }
+        }
+        return all.map(_ -> SettingsCheck.of(reports, skipped));
+    }
+
+    private static List<Finding> findings(ServerContext context, StatusClient servers, StatusSurvey survey) {
         Instant now = Instant.ofEpochMilli(context.clock().wallMillis());
         List<Finding> findings = new ArrayList<>(new ServerChecks(
                         servers.position(),

@@ -164,8 +164,8 @@ record ServerChecks(
                 : Finding.warn(
                         "backup",
                         saved.message() + "; " + String.join("; ", unready),
-                        "Give these servers the same snapshot_agent block as the others, with a writable destination"
-                                + " outside data_dir");
+                        "Remove embedded = false from these servers, and give the snapshot_agent block a destination"
+                                + " outside data_dir that all of them can write to");
     }
 
     private Finding savedSnapshots() {

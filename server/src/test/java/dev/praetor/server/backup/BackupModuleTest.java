@@ -41,7 +41,7 @@ class BackupModuleTest {
 
     @Test
     void clusterWithoutAScheduleCanStillBeDowngraded() {
-        server.node.scheduleBackups(new BackupConfig("", false, _ -> BackupPlan.NONE));
+        server.node.backups().configure(new BackupConfig("", false, _ -> BackupPlan.NONE), "");
         server.advance(Duration.ofMinutes(1));
 
         assertThat(reports()).isEmpty();
@@ -56,7 +56,7 @@ class BackupModuleTest {
                 .whenDone(_ -> {});
         assertThat(reports()).hasSize(1);
 
-        server.node.scheduleBackups(new BackupConfig("", false, _ -> BackupPlan.NONE));
+        server.node.backups().configure(new BackupConfig("", false, _ -> BackupPlan.NONE), "");
 
         assertThat(reports()).isEmpty();
     }

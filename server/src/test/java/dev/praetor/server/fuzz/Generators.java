@@ -102,6 +102,9 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
+import dev.praetor.model.settings.SettingsFile;
+import dev.praetor.model.settings.SettingsUpdate;
+import dev.praetor.model.settings.StoredSettings;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnNodeOp;
@@ -321,6 +324,11 @@ final class Generators {
                                         List.of(new BackupStatus(name(), Instant.EPOCH, ""))),
                                 TOKEN));
             case "SHARE_BACKUP_SCHEDULE" -> new Input(new SharedSchedule(id(), any("", "{}")), null);
+            case "UPDATE_SETTINGS" -> {
+                Map<String, String> values = Map.of(any("history.exclude_prefixes", "other"), any("[]", "[1]", "{"));
+                StoredSettings settings = new StoredSettings(values, List.of(new SettingsFile(id(), values)));
+                yield new Input(new SettingsUpdate(settings, any("", "{"), StoredSettings.NONE, ""), null);
+            }
             case "ENABLE_VIRTUAL_IPS" -> new Input(new EnableVirtualIpsRequest(random.nextInt(4)), null);
             case "UPDATE_VIRTUAL_IP" ->
                 new Input(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.check.CheckCidrs;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.ProbeBuilder;
+import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.explain.ExplainHealthRequest;
 import dev.praetor.model.probe.ProbeOrder;
@@ -283,6 +284,19 @@ class ServerProbesTest {
         assertThat(probes.calls)
                 .extracting(ProbeCluster.Call::allowed)
                 .containsOnly(CheckCidrs.parse(List.of("127.9.0.0/16")));
+    }
+
+    @Test
+    void sendsNoProbesWhileTheNetworksAreUnknown() {
+        probes.registerMany(1);
+        probes.leader().node.agentless().configure(AgentlessSettings.OFF, false);
+        probes.advance(1);
+        assertThat(probes.observe()).isEmpty();
+        assertThat(probes.check("web0").status()).isEqualTo("passing");
+
+        probes.leader().node.agentless().configure(ProbeCluster.settings(false, "127.9.0.0/16", 100));
+        probes.advance(1);
+        assertThat(probes.observe()).containsOnlyKeys("web0");
     }
 
     @Test

@@ -67,13 +67,13 @@ class ServerChecksTest {
     @Test
     void namesTheServersThatCouldNotContinueTheSchedule() {
         backups.add(new BackupReport("", Duration.ofSeconds(60), List.of(new BackupStatus("/a", NOW, ""))));
-        reportBackup("b", false, new BackupReadiness(false, false, true, "", ""));
-        reportBackup("replica", true, new BackupReadiness(false, true, false, "", ""));
+        reportBackup("b", false, new BackupReadiness(false, false, true, ""));
+        reportBackup("replica", true, new BackupReadiness(false, true, false, ""));
         assertThat(level("backup")).isEqualTo("ok");
 
-        reportBackup("c", false, new BackupReadiness(false, false, false, "", ""));
-        reportBackup("d", false, new BackupReadiness(false, true, false, "", ""));
-        reportBackup("e", false, new BackupReadiness(true, false, true, "cannot write", ""));
+        reportBackup("c", false, new BackupReadiness(false, false, false, ""));
+        reportBackup("d", false, new BackupReadiness(false, true, false, ""));
+        reportBackup("e", false, new BackupReadiness(true, false, true, "cannot write"));
 
         assertThat(level("backup")).isEqualTo("warn");
         assertThat(new ServerChecks(POSITION, survey.build(), backups, name -> name, NOW).findings())

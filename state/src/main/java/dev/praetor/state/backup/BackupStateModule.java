@@ -25,7 +25,7 @@ public final class BackupStateModule {
             BackupStateModule::apply,
             "fsm.backup");
 
-    /** Replaces the shared schedule, or deletes it if the settings are empty. Returns {@code true}. */
+    /** Replaces the shared schedule, or deletes it if the settings are empty. Only 0.4.0 leaders write it. */
     public static final CommandType SHARE_BACKUP_SCHEDULE = CommandType.of(
             "SHARE_BACKUP_SCHEDULE",
             118,

@@ -11,12 +11,13 @@ import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
+import dev.praetor.state.table.Transaction;
 import dev.praetor.state.tree.Cursor;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The status of each snapshot schedule, by lock key, and the schedule that servers inherit. */
+/** The status of each snapshot schedule, by lock key, and the schedule that 0.4.0 servers share. */
 public final class BackupTable {
 
     /** No query blocks on this table, so its rows carry no index. */
@@ -40,9 +41,15 @@ public final class BackupTable {
 
     private BackupTable() {}
 
-    /** Returns the schedule of the servers that have none in their configuration, or null. */
+    /** Returns the schedule that 0.4.0 has stored, or null once it has moved to the cluster's settings. */
     public static @Nullable SharedSchedule shared(StateReader state) {
         return state.table(SHARED).rows().get(SHARED_KEY);
+    }
+
+    public static void removeShared(Transaction transaction) {
+        if (shared(transaction) != null) {
+            transaction.remove(SHARED, SHARED_KEY);
+        }
     }
 
     static byte[] key(String lockKey) {

@@ -83,6 +83,10 @@ public final class CatalogReads {
                 .toList();
     }
 
+    public static boolean hasServices(StateReader state, String node) {
+        return state.table(CatalogTables.SERVICES).rows().hasPrefix(CatalogTables.nodeKey(Scope.LOCAL, node));
+    }
+
     /** A check by its node and ID. */
     public static @Nullable HealthCheck check(StateReader state, String node, String checkId) {
         return state.table(CatalogTables.CHECKS).rows().get(CatalogTables.checkKey(node, checkId));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandType {
 
-    /** The highest type number. The next one marks no-op entries, and the top bit is the ignorable flag. */
-    public static final int MAX_NUMBER = 126;
+    /** The highest type number. The next two mark chunks and no-op entries, and the top bit is the ignorable flag. */
+    public static final int MAX_NUMBER = 125;
 
     private final String name;
     private final int number;

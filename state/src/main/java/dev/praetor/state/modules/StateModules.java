@@ -18,6 +18,7 @@ import dev.praetor.state.operator.AutopilotStateModule;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.query.PreparedQueryStateModule;
 import dev.praetor.state.schema.Schema;
+import dev.praetor.state.settings.SettingsStateModule;
 import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.txn.TxnStateModule;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class StateModules {
             PeeringStateModule.MODULE,
             PreparedQueryStateModule.MODULE,
             SessionStateModule.MODULE,
+            SettingsStateModule.MODULE,
             SystemStateModule.MODULE,
             TxnStateModule.MODULE,
             VirtualIpStateModule.MODULE));

@@ -75,7 +75,7 @@ class SchemaTest {
 
     @Test
     void rejectsTheNumberOfNoOpEntries() {
-        assertThatThrownBy(() -> command(127)).hasMessage("command NEW has type number 127; use 0 to 126");
+        assertThatThrownBy(() -> command(126)).hasMessage("command NEW has type number 126; use 0 to 125");
     }
 
     private static void assertRejected(TableDescriptor table, String message) {

@@ -40,9 +40,18 @@ public record RuntimeConfig(
 
     /** Returns a copy with another HTTP port. Unlike in a config file, 0 selects a free port. */
     public RuntimeConfig withHttpPort(int port) {
+        return with(network.withHttpPort(port), settings);
+    }
+
+    /** Returns a copy with other raw settings, for those that have no typed field. */
+    RuntimeConfig withSettings(Settings changed) {
+        return with(network, changed);
+    }
+
+    private RuntimeConfig with(NetworkConfig network, Settings settings) {
         return new RuntimeConfig(
                 node,
-                network.withHttpPort(port),
+                network,
                 gossip,
                 http,
                 ui,

@@ -66,6 +66,25 @@ public final class Settings {
                 };
     }
 
+    /** Returns a copy in which a setting has a decoded value, or none. */
+    Settings with(Key<?> key, @Nullable Object value) {
+        return new Settings(with(tree, key.name(), value), dev);
+    }
+
+    private static Map<String, Object> with(Map<String, Object> block, String path, @Nullable Object value) {
+        Map<String, Object> copy = new TreeMap<>(block);
+        int dot = path.indexOf('.');
+        if (dot >= 0) {
+            String name = path.substring(0, dot);
+            copy.put(name, with(mapOf(block.get(name)), path.substring(dot + 1), value));
+        } else if (value == null) {
+            copy.remove(path);
+        } else {
+            copy.put(path, value);
+        }
+        return copy;
+    }
+
     /** Returns a duration as the user wrote it, or an empty string. */
     String asWritten(Key<?> key) {
         return find(key) instanceof String text ? text : "";

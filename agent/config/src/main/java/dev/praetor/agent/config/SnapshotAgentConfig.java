@@ -4,6 +4,7 @@ import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.snapshot.BackupConfig;
@@ -93,10 +94,16 @@ public record SnapshotAgentConfig(
         if (embeddedPlan(settings, environment).destinations().isEmpty()) {
             return new BackupConfig("", settings.has(ServerKeys.SNAPSHOT_AGENT), parser);
         }
+        return new BackupConfig(shared(settings), false, parser);
+    }
+
+    /** Returns the part of a server's block that the cluster stores. It excludes the ACL token. */
+    static String shared(Settings settings) {
         Map<String, Object> shared = new TreeMap<>(settings.get(ServerKeys.SNAPSHOT_AGENT));
         shared.keySet().removeIf(key -> !PLAN_KEYS.contains(key.toLowerCase(Locale.ROOT)));
-        return new BackupConfig(
-                new String(JsonWriter.encode(shared, Codecs.ANY), StandardCharsets.UTF_8), false, parser);
+        return shared.isEmpty()
+                ? SettingsFile.OPT_OUT
+                : new String(JsonWriter.encode(shared, Codecs.ANY), StandardCharsets.UTF_8);
     }
 
     private static BackupPlan parse(String json, Map<String, String> environment) {

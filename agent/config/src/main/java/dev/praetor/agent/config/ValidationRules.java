@@ -72,6 +72,7 @@ final class ValidationRules {
             CleanupConfig.validate(settings);
             checkLogStore();
             HistoryConfig.validate(settings);
+            ClusterValues.checkSize(settings);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.agentless;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.AgentlessMethods;
@@ -17,6 +18,7 @@ import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.catalog.AgentlessNode;
+import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
@@ -32,8 +34,14 @@ public final class AgentlessModule implements ServerModule {
     private volatile AgentlessSettings settings = AgentlessSettings.OFF;
     private volatile @Nullable CheckTracker tracker;
 
+    // The inputs of the settings, guarded by this object's lock.
+    private AgentlessSettings configured = AgentlessSettings.OFF;
+    private boolean apiStated;
+    private volatile boolean ownsInstances;
+
     @Override
     public void addListeners(CommitListeners listeners) {
+        listeners.add("agentless_settings", (state, _) -> observe(state), this::observe);
         listeners.add(
                 "check_tracker",
                 (state, changes) -> {
@@ -86,12 +94,43 @@ public final class AgentlessModule implements ServerModule {
                 && !AgentlessNode.isTaken(state);
     }
 
-    /** Applies the settings at startup or after a reload. */
+    /** Applies settings that state whether the agent API is on. */
     public void configure(AgentlessSettings changed) {
-        if (!changed.equals(settings)) {
-            settings = changed;
-            settingsListeners.forEach(Runnable::run);
+        configure(changed, true);
+    }
+
+    /**
+     * Applies the cluster's settings.
+     *
+     * @param stated whether {@code agent_api} is set; if not, existing instances {@linkplain AgentlessSettings#suspend
+     *     suspend} the settings
+     */
+    public void configure(AgentlessSettings changed, boolean stated) {
+        update(() -> {
+            configured = changed;
+            apiStated = stated;
+        });
+    }
+
+    private void observe(StateReader state) {
+        boolean owns = CatalogReads.node(state, Agentless.NODE) != null
+                && !AgentlessNode.isTaken(state)
+                && (CheckDefinitions.existIn(state) || CatalogReads.hasServices(state, Agentless.NODE));
+        if (owns != ownsInstances) {
+            update(() -> ownsInstances = owns);
         }
+    }
+
+    private void update(Runnable change) {
+        synchronized (this) {
+            change.run();
+            AgentlessSettings changed = ownsInstances && !apiStated ? configured.suspend() : configured;
+            if (changed.equals(settings)) {
+                return;
+            }
+            settings = changed;
+        }
+        settingsListeners.forEach(Runnable::run);
     }
 
     public AgentlessSettings settings() {

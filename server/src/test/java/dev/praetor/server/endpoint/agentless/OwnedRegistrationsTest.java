@@ -590,6 +590,20 @@ class OwnedRegistrationsTest {
     }
 
     @Test
+    void leaderWithoutSettingsKeepsServingAndRemovesNothing() {
+        register("web", TTL);
+        leader.node.agentless().configure(AgentlessSettings.OFF, false);
+
+        assertThat(beat("passing", "")).isTrue();
+        register("api");
+        seconds(600);
+        assertThat(row().status()).isEqualTo("critical");
+
+        leader.node.agentless().configure(TestServer.agentApi(10));
+        assertExpiresAfter(40);
+    }
+
+    @Test
     void restoredChecksWaitForTheLastOldServer() {
         restartThird(new ServerRelease(Set.of(), List.of()));
         assertThat(ErrorCode.parse(follower.rejection(AgentlessMethods.REGISTER, registration("web", TTL))))

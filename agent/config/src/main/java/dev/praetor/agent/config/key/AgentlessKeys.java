@@ -7,11 +7,11 @@ import java.util.List;
 /** Settings for services without an agent. */
 public final class AgentlessKeys {
 
-    static final KeyGroup KEYS = new KeyGroup("Services without agents", Scope.AGREE).reloadable();
+    static final KeyGroup KEYS = new KeyGroup("Services without agents", Scope.CLUSTER).reloadable();
     private static final AgentlessSettings DEFAULTS = AgentlessSettings.OFF;
 
-    public static final Key<Boolean> AGENT_API = KEYS.flag("agentless.agent_api", false)
-            .doc("Makes all servers act as one agent. Set the block on every server; the leader's values apply.");
+    public static final Key<Boolean> AGENT_API =
+            KEYS.flag("agentless.agent_api", false).doc("Makes all servers act as one agent.");
     public static final Key<Boolean> EXTERNAL_NODES = KEYS.flag("agentless.external_nodes", false)
             .doc("Runs the checks of external nodes on the servers, in place of consul-esm.");
     public static final Key<Duration> DEFAULT_LEASE = KEYS.duration("agentless.default_lease", DEFAULTS.defaultLease())

@@ -20,7 +20,8 @@ public final class EnrollmentKeys {
             .doc("Directory of the agent's keys. Written by `init` and `join`.");
     public static final Key<Duration> CERT_TTL = RELOADABLE
             .duration("enrollment.cert_ttl", ClusterAuthority.DEFAULT_CERT_TTL)
-            .doc("Lifetime of certificates from `init` and `join`. At least 30s. The leader's value applies.");
+            .scope(Scope.CLUSTER)
+            .doc("Lifetime of certificates from `init` and `join`. At least 30s.");
     public static final Key<Boolean> AUTO_ENCRYPT_ALLOW_TLS = KEYS.flag(
                     "auto_encrypt.allow_tls", false, "AutoEncryptAllowTLS")
             .doc("Lets this server issue certificates to client agents.");

@@ -96,9 +96,11 @@ public final class ServerKeys {
     public static final Key<Duration> FAILED_NODE_AFTER = RELOADABLE
             .duration("cleanup.failed_node_after", CleanupSettings.DEFAULT.failedNodeAfter())
             .nonPositive(NonPositive.ONLY_ZERO)
+            .scope(Scope.CLUSTER)
             .doc("Time after which the leader removes a failed client agent. At least 5s, or 0s to disable cleanup.");
     public static final Key<Double> MAX_FAILED_SHARE = RELOADABLE
             .decimal("cleanup.max_failed_share", CleanupSettings.DEFAULT.maxFailedShare())
+            .scope(Scope.CLUSTER)
             .doc("Share of failed client agents, from 0 to 1, above which cleanup pauses.");
 
     public static final Key<Boolean> HISTORY_ENABLED =
@@ -109,11 +111,15 @@ public final class ServerKeys {
             .inDev(HistorySettings.IN_MEMORY.maxBytes())
             .scope(Scope.LOCAL)
             .doc("Size limit for each of the journal's [three groups](../history.md#retention). At least 64 KiB.");
-    public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = KEYS.strings(
-                    "history.exclude_prefixes", HISTORY.excludePrefixes())
+    public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = RELOADABLE
+            .strings(HistorySettings.EXCLUDE_PREFIXES, HISTORY.excludePrefixes())
+            .scope(Scope.CLUSTER)
             .doc("KV prefixes to exclude from the journal. Replaces the default list.");
-    public static final Key<Map<String, Object>> SNAPSHOT_AGENT =
-            KEYS.object("snapshot_agent", Kind.ANY).secret().doc("Configures [scheduled snapshots](../backups.md).");
+    public static final Key<Map<String, Object>> SNAPSHOT_AGENT = RELOADABLE
+            .object("snapshot_agent", Kind.ANY)
+            .secret()
+            .scope(Scope.CLUSTER)
+            .doc("Configures [scheduled snapshots](../backups.md).");
 
     private ServerKeys() {}
 }

@@ -1,0 +1,98 @@
+package dev.praetor.agent.config;
+
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.AllKeys;
+import dev.praetor.agent.config.key.DnsKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.NodeKeys;
+import dev.praetor.agent.config.key.Scope;
+import dev.praetor.base.Digests;
+import dev.praetor.model.settings.SettingsFile;
+import dev.praetor.model.settings.SettingsReport;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Formats the settings that must be the same on all servers, so that equal settings have equal text. Pure. */
+public final class ComparedSettings {
+
+    private static final int MAX_LENGTH = 120;
+
+    private ComparedSettings() {}
+
+    /** Returns the values of {@link Scope#AGREE} and {@link Scope#CLUSTER} by setting name, without secrets. */
+    public static Map<String, String> of(RuntimeConfig config) {
+        Map<String, String> values = new TreeMap<>();
+        for (Scope scope : List.of(Scope.AGREE, Scope.CLUSTER)) {
+            AllKeys.withScope(scope).forEach(key -> values.put(key.name(), show(config, key)));
+        }
+        return values;
+    }
+
+    /**
+     * Describes a server.
+     *
+     * @param started its configuration at startup, which applies to the settings that need a restart
+     * @param own its current configuration
+     * @param cluster the cluster's values
+     */
+    public static SettingsReport report(
+            RuntimeConfig started, RuntimeConfig own, Map<String, String> cluster, boolean agentlessSuspended) {
+        ClusterValues.Inherited inherited = ClusterValues.inherit(own, cluster);
+        Map<String, String> effective = of(inherited.config());
+        for (Key<?> key : AllKeys.withScope(Scope.AGREE)) {
+            if (!key.reloadable()) {
+                effective.put(key.name(), show(started, key));
+            }
+        }
+        SettingsFile file = new SettingsFile("", ClusterValues.of(own.settings()));
+        Map<String, String> overridden = new TreeMap<>();
+        for (Key<?> key : AllKeys.withScope(Scope.CLUSTER)) {
+            String proposal = file.proposal(key.name());
+            if (proposal != null && !proposal.equals(cluster.get(key.name()))) {
+                overridden.put(key.name(), show(own, key));
+            }
+        }
+        return new SettingsReport(
+                effective, overridden, List.copyOf(inherited.rejected().keySet()), agentlessSuspended);
+    }
+
+    /** A long value ends with a digest of its redacted text, so that a difference in the rest still shows. */
+    private static String show(RuntimeConfig config, Key<?> key) {
+        if (key.isSecret()) {
+            return Secrets.HIDDEN;
+        }
+        Object value = resolved(config, key);
+        String text = ClusterValues.json(value instanceof String string ? Secrets.hide(string) : value);
+        if (text.length() <= MAX_LENGTH) {
+            return text;
+        }
+        byte[] digest = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return text.substring(0, MAX_LENGTH / 2) + "... (digest "
+                + HexFormat.of().formatHex(digest, 0, 6) + ")";
+    }
+
+    /** Resolves the settings whose default depends on another, or that have several spellings. */
+    private static Object resolved(RuntimeConfig config, Key<?> key) {
+        Settings settings = config.settings();
+        if (key.equals(NodeKeys.DATACENTER)) {
+            return config.node().datacenter();
+        }
+        if (key.equals(NodeKeys.PRIMARY_DATACENTER)) {
+            String primary = config.node().primaryDatacenter();
+            return primary.isEmpty() ? config.node().datacenter() : primary;
+        }
+        if (key.equals(DnsKeys.DOMAIN)) {
+            return config.dns().domain().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+        }
+        if (key.equals(MeshKeys.DEFAULT_INTENTION_POLICY)
+                && settings.get(MeshKeys.DEFAULT_INTENTION_POLICY).isEmpty()) {
+            return settings.get(AclKeys.ENABLED) ? settings.get(AclKeys.DEFAULT_POLICY) : "allow";
+        }
+        return settings.get(key);
+    }
+}

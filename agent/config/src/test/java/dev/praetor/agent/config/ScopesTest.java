@@ -1,0 +1,172 @@
+package dev.praetor.agent.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.agent.config.key.AllKeys;
+import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.Kind;
+import dev.praetor.agent.config.key.Scope;
+import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.model.settings.SettingsFile;
+import dev.praetor.model.settings.SettingsReport;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks every setting against its declared scope. */
+class ScopesTest {
+
+    private static final String SECRET = "s3-secret";
+    private static final String SCHEDULE = "{ embedded = true, aws_storage { s3_bucket = \"b\", s3_region = \"r\","
+            + " access_key_id = \"id\", secret_access_key = \"" + SECRET + "\" } }";
+
+    static List<Key<?>> clusterKeys() {
+        return AllKeys.withScope(Scope.CLUSTER);
+    }
+
+    static List<Key<?>> agreedKeys() {
+        return AllKeys.withScope(Scope.AGREE);
+    }
+
+    /** Returns a file with a valid value other than the default. */
+    private static String fileWith(Key<?> key) {
+        String value = switch (key.kind()) {
+            case BOOL -> String.valueOf(key.defaultValue().equals(false));
+            case INT -> "7";
+            case FLOAT -> "1";
+            case DURATION -> "\"420m\"";
+            case STRINGS -> "[\"10.9.0.0/16\"]";
+            case ANY -> SCHEDULE;
+            default -> throw new AssertionError("ClusterValues has no test for the kind of " + key);
+        };
+        int dot = key.name().indexOf('.');
+        return dot < 0
+                ? key + " = " + value
+                : key.name().substring(0, dot) + " { " + key.name().substring(dot + 1) + " = " + value + " }";
+    }
+
+    @ParameterizedTest
+    @MethodSource("clusterKeys")
+    void serverWithoutTheBlockInheritsIt(Key<?> key) throws ConfigException {
+        RuntimeConfig source = ConfigFixture.dev(fileWith(key));
+        Map<String, String> values = ClusterValues.of(source.settings());
+        ClusterValues.Inherited heir = ClusterValues.inherit(ConfigFixture.dev(""), values);
+
+        assertThat(key.reloadable()).isTrue();
+        assertThat(values).containsOnlyKeys(key.name());
+        assertThat(heir.rejected()).isEmpty();
+        if (key.equals(ServerKeys.SNAPSHOT_AGENT)) {
+            assertThat(SnapshotAgentConfig.embedded(heir.config().settings(), Map.of())
+                            .parser()
+                            .apply(values.get(key.name()))
+                            .destinations())
+                    .hasSize(1);
+        } else {
+            assertThat(heir.config().settings().get(key))
+                    .isEqualTo(source.settings().get(key))
+                    .isNotEqualTo(key.defaultValue());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("clusterKeys")
+    void reportsAFileThatDiffersFromTheCluster(Key<?> key) throws ConfigException {
+        RuntimeConfig own = ConfigFixture.dev(fileWith(key));
+        Map<String, String> other = Map.of(key.name(), ClusterValues.json(key.defaultValue()));
+
+        SettingsReport report = ComparedSettings.report(own, own, other, false);
+
+        assertThat(report.overriddenValues()).containsOnlyKeys(key.name());
+        assertThat(report.toString()).doesNotContain(SECRET);
+        assertThat(ComparedSettings.report(own, own, ClusterValues.of(own.settings()), false)
+                        .overriddenValues())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("agreedKeys")
+    void comparisonShowsADifference(Key<?> key) throws ConfigException {
+        RuntimeConfig base = ConfigFixture.dev("");
+        Object other = switch (key.kind()) {
+            case BOOL -> base.settings().get(key).equals(false);
+            case INT, UINT -> 7L;
+            case FLOAT -> 7.5;
+            case DURATION -> "7h";
+            case STRING -> "other";
+            case STRINGS -> List.of("other");
+            case MAP -> Map.of("a", "b");
+            default -> throw new AssertionError("ComparedSettings has no test for the kind of " + key);
+        };
+        RuntimeConfig changed = key.kind() == Kind.STRING
+                        && List.of("datacenter", "primary_datacenter", "domain").contains(key.name())
+                ? ConfigFixture.dev(key + " = \"other\"")
+                : base.withSettings(base.settings().with(key, other));
+
+        assertThat(ComparedSettings.of(changed).get(key.name()))
+                .isNotEqualTo(ComparedSettings.of(base).get(key.name()));
+    }
+
+    @Test
+    void spellingIsNoDifference() throws ConfigException {
+        assertThat(ComparedSettings.of(ConfigFixture.dev("""
+            domain = "consul"
+            primary_datacenter = "dc1"
+            default_intention_policy = "allow"
+            session_ttl_min = "10000ms"
+            history { exclude_prefixes = ["_rexec/", "vault/"] }
+            """))).isEqualTo(ComparedSettings.of(ConfigFixture.dev("")));
+    }
+
+    @Test
+    void reportsTheRunningValueOfASettingThatNeedsARestart() throws ConfigException {
+        RuntimeConfig reloaded = ConfigFixture.dev("session_ttl_min = \"1s\" limits { kv_max_value_size = 9 }");
+
+        assertThat(ComparedSettings.report(ConfigFixture.dev(""), reloaded, Map.of(), false)
+                        .effectiveValues())
+                .containsEntry("session_ttl_min", "\"10s\"")
+                .containsEntry("limits.kv_max_value_size", "9");
+    }
+
+    @Test
+    void secretsStayOutOfComparisonsAndSnapshots() throws ConfigException {
+        RuntimeConfig base = ConfigFixture.dev("");
+        RuntimeConfig config =
+                base.withSettings(base.settings().with(EnrollmentKeys.JWKS_URL, "https://u:" + SECRET + "@idp/keys"));
+
+        assertThat(ComparedSettings.of(config).toString()).contains("idp/keys").doesNotContain(SECRET);
+        assertThat(ComparedSettings.of(config).keySet()).noneMatch(name -> name.matches("encrypt|acl.tokens.*"));
+        assertThat(ClusterValues.isExported("snapshot_agent")).isFalse();
+        assertThat(ClusterValues.isExported("unknown")).isFalse();
+        assertThat(ClusterValues.isExported("agentless.check_cidrs")).isTrue();
+    }
+
+    @Test
+    void skipsInvalidValuesOfTheCluster() throws ConfigException {
+        Map<String, String> invalid = Map.of(
+                "agentless.check_cidrs", "[\"everything\"]",
+                "agentless.max_checks", "1.5",
+                "agentless.default_lease", "\"soon\"",
+                "agentless.agent_api", "{",
+                "cleanup.failed_node_after", "\"1ms\"",
+                "enrollment.cert_ttl", "\"1s\"",
+                "history.exclude_prefixes", "[1]");
+        RuntimeConfig own = ConfigFixture.dev("");
+
+        ClusterValues.Inherited inherited = ClusterValues.inherit(own, invalid);
+
+        assertThat(inherited.rejected()).containsOnlyKeys(invalid.keySet());
+        assertThat(inherited.config()).isSameAs(own);
+    }
+
+    @Test
+    void rejectsValuesThatAreTooLargeToStore() {
+        String file = "history { exclude_prefixes = [\"" + "x".repeat(SettingsFile.MAX_BYTES) + "\"] }";
+
+        assertThatThrownBy(() -> ConfigFixture.dev(file))
+                .hasMessageContaining("the limit is 262144; shorten history.exclude_prefixes");
+    }
+}

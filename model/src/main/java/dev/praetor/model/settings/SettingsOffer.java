@@ -1,0 +1,18 @@
+package dev.praetor.model.settings;
+
+import dev.praetor.model.wire.GoStruct;
+
+/**
+ * Tells the leader about a server's files.
+ *
+ * @param secret a random value, without which a caller could use the confirmation to test guesses of a credential
+ */
+@GoStruct("SettingsOffer")
+public record SettingsOffer(SettingsFile file, String secret) {
+
+    /** Omits the secret. */
+    @Override
+    public String toString() {
+        return "SettingsOffer[file=" + file + "]";
+    }
+}

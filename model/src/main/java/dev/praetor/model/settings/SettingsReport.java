@@ -1,0 +1,36 @@
+package dev.praetor.model.settings;
+
+import dev.praetor.model.wire.GoStruct;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server's settings, for {@code doctor}. Values are formatted for display, without secrets.
+ *
+ * @param effective the values in use, for the settings that must be the same on all servers
+ * @param overridden the values in the server's files that differ from the cluster's
+ * @param unusable the names of the cluster's settings that this server rejects
+ * @param agentlessSuspended whether it has cluster-owned instances but no settings for them
+ */
+@GoStruct("SettingsReport")
+public record SettingsReport(
+        @Nullable Map<String, String> effective,
+        @Nullable Map<String, String> overridden,
+        @Nullable List<String> unusable,
+        boolean agentlessSuspended) {
+
+    public static final SettingsReport EMPTY = new SettingsReport(null, null, null, false);
+
+    public Map<String, String> effectiveValues() {
+        return effective == null ? Map.of() : effective;
+    }
+
+    public Map<String, String> overriddenValues() {
+        return overridden == null ? Map.of() : overridden;
+    }
+
+    public List<String> unusableNames() {
+        return unusable == null ? List.of() : unusable;
+    }
+}

@@ -1,0 +1,65 @@
+package dev.praetor.server.clustersettings;
+
+import dev.praetor.model.backup.SharedSchedule;
+import dev.praetor.model.settings.SettingsFile;
+import dev.praetor.model.settings.SettingsUpdate;
+import dev.praetor.model.settings.StoredSettings;
+import dev.praetor.state.backup.BackupTable;
+import dev.praetor.state.settings.SettingsTable;
+import dev.praetor.state.table.StateReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of the replicated state that determine the cluster's settings. Immutable.
+ *
+ * @param stored null until the first settings are stored
+ * @param schedule the snapshot schedule that 0.4.0 has stored, if any
+ * @param export differs from the stored settings only after a restore
+ */
+record SettingsState(
+        @Nullable StoredSettings stored, @Nullable SharedSchedule schedule, String export) {
+
+    static final SettingsState EMPTY = new SettingsState(null, null, "");
+
+    private static final String SCHEDULE = "snapshot_agent";
+
+    static SettingsState of(StateReader state) {
+        return new SettingsState(SettingsTable.stored(state), BackupTable.shared(state), SettingsTable.export(state));
+    }
+
+    /** Returns the settings as they will be once the leader knows this server's file. */
+    StoredSettings with(SettingsFile own, Predicate<String> exported) {
+        Map<String, String> restored = new TreeMap<>(SettingsTable.parseExport(export));
+        restored.keySet().removeIf(exported.negate());
+        return SettingsMerge.merge(SettingsMerge.adopt(base(), restored, own), own);
+    }
+
+    private StoredSettings base() {
+        if (stored != null || schedule == null) {
+            return storedOrNone();
+        }
+        Map<String, String> values = Map.of(SCHEDULE, schedule.settings());
+        return new StoredSettings(values, List.of(new SettingsFile(schedule.server(), values)));
+    }
+
+    StoredSettings storedOrNone() {
+        return Objects.requireNonNullElse(stored, StoredSettings.NONE);
+    }
+
+    /** Returns null if nothing needs to be written. A cluster without settings writes none, so it can be downgraded. */
+    @Nullable
+    SettingsUpdate updateTo(StoredSettings next, Predicate<String> exported) {
+        Map<String, String> values = new TreeMap<>(next.values());
+        values.keySet().removeIf(exported.negate());
+        String nextExport = SettingsTable.formatExport(values);
+        boolean current = stored == null
+                ? schedule == null && next.values().isEmpty()
+                : stored.equals(next) && export.equals(nextExport);
+        return current ? null : new SettingsUpdate(next, nextExport, storedOrNone(), export);
+    }
+}

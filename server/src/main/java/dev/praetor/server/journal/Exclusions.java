@@ -1,0 +1,69 @@
+package dev.praetor.server.journal;
+
+import dev.praetor.model.settings.SettingsUpdate;
+import dev.praetor.model.settings.StoredSettings;
+import dev.praetor.protocol.settings.HistorySettings;
+import dev.praetor.state.CommandChanges;
+import dev.praetor.state.settings.SettingsTable;
+import dev.praetor.state.table.StateReader;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key prefixes that a journal excludes: the cluster's, and those in this server's own files. The journal follows the
+ * cluster's list command by command, because it records while Raft replays the log, before the agent has applied any
+ * setting. Guarded by the journal's lock.
+ */
+final class Exclusions {
+
+    private List<String> own;
+    private @Nullable List<String> cluster;
+
+    /** Null if it must be computed again. */
+    private @Nullable List<String> current;
+
+    Exclusions(List<String> own) {
+        this.own = own;
+    }
+
+    void configure(List<String> prefixes) {
+        own = prefixes;
+        current = null;
+    }
+
+    /** Follows a command, whether it is new or a replay. */
+    void follow(CommandChanges command) {
+        if (command.command().request() instanceof SettingsUpdate update) {
+            follow(update.settings().values().get(HistorySettings.EXCLUDE_PREFIXES));
+        }
+    }
+
+    /** Follows a Raft snapshot or a restore, whose list applies if the cluster has none. */
+    void follow(StateReader state) {
+        StoredSettings stored = SettingsTable.stored(state);
+        String json = stored == null ? null : stored.values().get(HistorySettings.EXCLUDE_PREFIXES);
+        follow(
+                json != null
+                        ? json
+                        : SettingsTable.parseExport(SettingsTable.export(state)).get(HistorySettings.EXCLUDE_PREFIXES));
+    }
+
+    private void follow(@Nullable String json) {
+        cluster = SettingsTable.parseStrings(json);
+        current = null;
+    }
+
+    /** Returns the same instance until the prefixes may have changed. The cluster's list replaces the default one. */
+    List<String> current() {
+        if (current == null) {
+            Set<String> prefixes = new LinkedHashSet<>(cluster == null ? List.of() : cluster);
+            if (cluster == null || !own.equals(HistorySettings.DEFAULT.excludePrefixes())) {
+                prefixes.addAll(own);
+            }
+            current = List.copyOf(prefixes);
+        }
+        return current;
+    }
+}

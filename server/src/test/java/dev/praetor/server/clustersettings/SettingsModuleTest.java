@@ -1,0 +1,248 @@
+package dev.praetor.server.clustersettings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.model.backup.SharedSchedule;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.settings.SettingsFile;
+import dev.praetor.model.settings.SettingsOffer;
+import dev.praetor.model.settings.SettingsReport;
+import dev.praetor.protocol.SettingsMethods;
+import dev.praetor.protocol.settings.HistorySettings;
+import dev.praetor.protocol.settings.LocalSettings;
+import dev.praetor.server.ServerRelease;
+import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestRestores;
+import dev.praetor.server.TestServer;
+import dev.praetor.server.endpoint.Proposals;
+import dev.praetor.server.journal.Range;
+import dev.praetor.server.journal.Section;
+import dev.praetor.server.journal.Selection;
+import dev.praetor.state.backup.BackupStateModule;
+import dev.praetor.state.backup.BackupTable;
+import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.settings.SettingsTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class SettingsModuleTest {
+
+    private static final String API = "agentless.agent_api";
+    private static final String CIDRS = "agentless.check_cidrs";
+    private static final String SCHEDULE = "snapshot_agent";
+
+    /** Stands for the agent, whose configuration this module cannot see. */
+    private static final class Agent implements LocalSettings {
+
+        private final Map<String, String> file;
+        private Map<String, String> applied = Map.of();
+
+        Agent(Map<String, String> file) {
+            this.file = file;
+        }
+
+        @Override
+        public String installation() {
+            return "first";
+        }
+
+        @Override
+        public Map<String, String> file() {
+            return file;
+        }
+
+        @Override
+        public boolean isExported(String name) {
+            return !name.equals(SCHEDULE);
+        }
+
+        @Override
+        public void apply(Map<String, String> values) {
+            applied = values;
+        }
+
+        @Override
+        public SettingsReport report(Map<String, String> values) {
+            return SettingsReport.EMPTY;
+        }
+    }
+
+    private final TestCluster cluster = new TestCluster(3);
+    private final List<TestServer> servers = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private void start() {
+        IntStream.range(servers.size(), 3).forEach(number -> servers.add(cluster.start(number)));
+        settle();
+    }
+
+    private void settle() {
+        cluster.timers.advance(Duration.ofSeconds(10));
+    }
+
+    private List<TestServer> leaderFirst() {
+        return servers.stream()
+                .sorted(Comparator.comparing(
+                        server -> !server.node.consensus().leadership().leading()))
+                .toList();
+    }
+
+    private static Agent configure(TestServer server, Map<String, String> file) {
+        Agent files = new Agent(file);
+        server.node.clusterSettings().configure(files);
+        server.advance(Duration.ofSeconds(5));
+        return files;
+    }
+
+    private static boolean isUsed(TestServer server) {
+        return UsedFeatures.contains(server.node.consensus().snapshot(), Feature.SETTINGS);
+    }
+
+    @Test
+    void serversInheritAFollowersSettingsAndItsEdits() {
+        start();
+        Agent leader = configure(leaderFirst().get(0), Map.of());
+        Agent other = configure(leaderFirst().get(1), Map.of());
+        TestServer source = leaderFirst().get(2);
+
+        configure(source, Map.of(API, "true", SCHEDULE, "hourly"));
+        assertThat(leader.applied).isEqualTo(other.applied).isEqualTo(Map.of(API, "true", SCHEDULE, "hourly"));
+
+        configure(source, Map.of(API, "false"));
+        assertThat(leader.applied).isEqualTo(other.applied).isEqualTo(Map.of(API, "false"));
+
+        long index = source.node.consensus().snapshot().index();
+        settle();
+        assertThat(source.node.consensus().snapshot().index()).isEqualTo(index);
+    }
+
+    @Test
+    void newServerWithAnOutdatedFileUsesTheClustersValueAlsoAsTheLeader() {
+        start();
+        List<TestServer> order = leaderFirst();
+        configure(order.get(0), Map.of(CIDRS, "new"));
+        Agent outdated = configure(order.get(1), Map.of(CIDRS, "old"));
+        Agent other = configure(order.get(2), Map.of(CIDRS, "old"));
+
+        order.getFirst().close();
+        settle();
+
+        assertThat(order.subList(1, 3))
+                .anyMatch(server -> server.node.consensus().leadership().leading());
+        assertThat(outdated.applied).isEqualTo(other.applied).isEqualTo(Map.of(CIDRS, "new"));
+    }
+
+    @Test
+    void clusterWithoutSettingsCanStillBeDowngraded() {
+        start();
+        configure(leaderFirst().get(0), Map.of());
+        configure(leaderFirst().get(1), Map.of(SCHEDULE, SettingsFile.OPT_OUT));
+
+        assertThat(isUsed(leaderFirst().getFirst())).isFalse();
+    }
+
+    @Test
+    void eachServerUsesItsOwnFileUntilTheLastIsUpgraded() {
+        servers.add(cluster.start(0));
+        servers.add(cluster.start(1));
+        cluster.release = new ServerRelease(Set.of(), List.of());
+        start();
+        Agent first = configure(servers.get(0), Map.of(API, "true"));
+        Agent second = configure(servers.get(1), Map.of());
+        assertThat(first.applied).isEqualTo(Map.of(API, "true"));
+        assertThat(second.applied).isEmpty();
+        assertThat(isUsed(servers.get(0))).isFalse();
+
+        servers.removeLast().close();
+        cluster.release = ServerRelease.CURRENT;
+        start();
+
+        assertThat(second.applied).isEqualTo(Map.of(API, "true"));
+    }
+
+    @Test
+    void ignoresAnOfferThatItsServerDoesNotConfirm() {
+        start();
+        servers.forEach(server -> configure(server, Map.of()));
+        TestServer leader = leaderFirst().getFirst();
+
+        for (String id : List.of(TestCluster.id(0), TestCluster.id(1), TestCluster.id(2), "stranger")) {
+            SettingsOffer forged = new SettingsOffer(new SettingsFile(id, Map.of(SCHEDULE, "elsewhere")), "");
+            assertThat(leader.call(SettingsMethods.OFFER, forged)).isFalse();
+        }
+        assertThat(isUsed(leader)).isFalse();
+    }
+
+    @Test
+    void takesOverTheScheduleOfThePreviousRelease() {
+        try (TestServer server = new TestServer()) {
+            new Proposals(server.node.consensus())
+                    .propose(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("gone", "hourly"), "")
+                    .whenDone(_ -> {});
+
+            assertThat(configure(server, Map.of()).applied).isEqualTo(Map.of(SCHEDULE, "hourly"));
+            assertThat(BackupTable.shared(server.node.consensus().snapshot())).isNull();
+            assertThat(configure(server, Map.of(SCHEDULE, SettingsFile.OPT_OUT)).applied)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void restoreAddsMissingBlocksButNoSchedule() {
+        try (TestServer source = new TestServer();
+                TestServer empty = new TestServer();
+                TestServer configured = new TestServer()) {
+            configure(source, Map.of(API, "true", CIDRS, "wide", "cleanup.x", "1", SCHEDULE, "credentials"));
+            Agent rebuilt = configure(empty, Map.of());
+            Agent kept = configure(configured, Map.of(API, "false", SCHEDULE, "own"));
+            assertThat(SettingsTable.export(source.node.consensus().snapshot())).doesNotContain("credentials");
+
+            TestRestores.restore(source, empty);
+            TestRestores.restore(source, configured);
+
+            assertThat(rebuilt.applied).isEqualTo(Map.of(API, "true", CIDRS, "wide", "cleanup.x", "1"));
+            assertThat(isUsed(empty)).isTrue();
+            assertThat(kept.applied).isEqualTo(Map.of(API, "false", SCHEDULE, "own", "cleanup.x", "1"));
+        }
+    }
+
+    @Test
+    void serverThatCatchesUpShowsNoExcludedKey() {
+        start();
+        TestServer leader = leaderFirst().getFirst();
+        int lagging = servers.indexOf(leaderFirst().getLast());
+        cluster.delay(lagging);
+        leader.put("secrets/before", "a");
+        configure(leader, Map.of(HistorySettings.EXCLUDE_PREFIXES, "[\"secrets/\"]"));
+        leader.put("secrets/during", "b");
+        configure(leader, Map.of());
+        leader.put("secrets/after", "c");
+        cluster.resume(lagging);
+        settle();
+
+        for (TestServer server : servers) {
+            List<String> keys = new ArrayList<>();
+            server.node
+                    .history()
+                    .journal()
+                    .view()
+                    .scan(
+                            Section.KEYS,
+                            Selection.ALL,
+                            Range.of(0, server.node.history().journal().index(), false),
+                            record -> keys.add(record.name().utf8()));
+            assertThat(keys).containsExactly("secrets/after");
+        }
+    }
+}
