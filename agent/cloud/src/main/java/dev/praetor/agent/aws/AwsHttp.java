@@ -12,6 +12,7 @@ import java.net.Authenticator;
 import java.net.HttpURLConnection;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
+import java.net.URI;
 import java.net.URL;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -48,6 +49,15 @@ public final class AwsHttp implements SdkHttpService, SdkHttpClient.Builder<AwsH
         } catch (IOException failure) {
             throw SdkClientException.create(failure.getMessage(), failure);
         }
+    }
+
+    /**
+     * Parses a custom endpoint, replacing a wildcard address with loopback as {@code Dial.destination} does. The
+     * signature covers the host, so it cannot be replaced when connecting.
+     */
+    public static URI endpoint(String url) {
+        return URI.create(url.replaceFirst("(?<=://)0\\.0\\.0\\.0(?=[:/]|$)", "127.0.0.1")
+                .replaceFirst("(?<=://)\\[::]", "[::1]"));
     }
 
     static SdkHttpClient create() throws IOException {

@@ -1,7 +1,6 @@
 package dev.praetor.agent.aws;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -53,7 +52,9 @@ record Sts(String region, String endpoint, String profile) {
                         all -> all.defaultProfileFile(SharedProfiles.load()).defaultProfileName(profile));
         if (!endpoint.isEmpty()) {
             // The SDK rejects these variants together with a custom endpoint.
-            builder.endpointOverride(URI.create(endpoint)).fipsEnabled(false).dualstackEnabled(false);
+            builder.endpointOverride(AwsHttp.endpoint(endpoint))
+                    .fipsEnabled(false)
+                    .dualstackEnabled(false);
         }
         try {
             return builder.build();

@@ -1,11 +1,11 @@
 package dev.praetor.agent.backup;
 
 import dev.praetor.agent.aws.AwsClients;
+import dev.praetor.agent.aws.AwsHttp;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class S3Bucket {
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .overrideConfiguration(all -> all.apiCallTimeout(TIMEOUT));
         if (!settings.endpoint().isEmpty()) {
-            builder.endpointOverride(URI.create(settings.endpoint()));
+            builder.endpointOverride(AwsHttp.endpoint(settings.endpoint()));
         }
         client = builder.build();
     }
