@@ -40,7 +40,6 @@ final class ErrorRulesTest {
                 .as("use ErrorCode.of instead")
                 .containsExactlyInAnyOrder(
                         "AclApi",
-                        "AwsClients",
                         "BindErrors",
                         "CertificateRules",
                         "DatacenterSnapshots",
