@@ -104,6 +104,7 @@ final class LeaderHandover {
         LOG.atWarn()
                 .addKeyValue("servers", String.join(",", cutOff))
                 .addKeyValue("successor", successor)
+                .addKeyValue("term", term)
                 .log("a quorum of servers cannot connect to this leader, transferring leadership;"
                         + " check that the firewall allows inbound connections to the server port");
         transfer.transferTo(successor).whenDone(outcome -> {

@@ -287,6 +287,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     @Override
     public void onLeaderStop(Status status) {
         if (status.getRaftError() == RaftError.ERAFTTIMEDOUT) {
+            LOG.atInfo().addKeyValue("term", feed.latest().term()).log("lost contact with a quorum, stepping down");
             observer.quorumContactLost();
         }
         feed.publish(new Leadership(feed.latest().term(), "", false));
@@ -300,6 +301,10 @@ final class RaftStateMachine extends StateMachineAdapter {
     @Override
     public void onStopFollowing(LeaderChangeContext context) {
         if (context.getStatus().getRaftError() == RaftError.ERAFTTIMEDOUT) {
+            LOG.atInfo()
+                    .addKeyValue("leader", Peers.memberId(context.getLeaderId()))
+                    .addKeyValue("term", context.getTerm())
+                    .log("lost contact with the leader");
             observer.leaderContactLost();
         }
         feed.publish(new Leadership(Math.max(context.getTerm(), feed.latest().term()), "", false));

@@ -27,7 +27,7 @@ final class SeveralServersFaultTest {
 
     @Test
     void threeServersInANetwork() throws IOException {
-        run("three servers in a network", 3, 0.45);
+        run("three servers in a network", 3, 0.35);
     }
 
     @Test

@@ -10,6 +10,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.google.protobuf.Message;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Denies the votes with which JRaft would let one server depose a healthy leader (Raft dissertation, sections 4.2.3 and
@@ -25,6 +27,8 @@ import com.google.protobuf.Message;
  */
 final class VoteProcessor extends RequestVoteRequestProcessor {
 
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
+
     VoteProcessor() {
         super(null);
     }
@@ -32,11 +36,7 @@ final class VoteProcessor extends RequestVoteRequestProcessor {
     @Override
     public Message processRequest0(RaftServerService service, RequestVoteRequest request, RpcRequestClosure done) {
         if (request.getPreVote()) {
-            // JRaft still processes the request, because the candidate needs this member's term.
-            Message response = super.processRequest0(service, request, done);
-            return response instanceof RequestVoteResponse vote && isLeader(service)
-                    ? vote.toBuilder().setGranted(false).build()
-                    : response;
+            return preVote(service, request, done);
         }
         if (isEligible(service, request.getServerId())) {
             return super.processRequest0(service, request, done);
@@ -45,6 +45,22 @@ final class VoteProcessor extends RequestVoteRequestProcessor {
                 .setTerm(request.getTerm())
                 .setGranted(false)
                 .build();
+    }
+
+    /** JRaft processes the request even on a leader, because the candidate needs this member's term. */
+    private Message preVote(RaftServerService service, RequestVoteRequest request, RpcRequestClosure done) {
+        Message response = super.processRequest0(service, request, done);
+        if (!(response instanceof RequestVoteResponse vote) || !vote.getGranted()) {
+            return response;
+        }
+        if (isLeader(service)) {
+            return vote.toBuilder().setGranted(false).build();
+        }
+        LOG.atInfo()
+                .addKeyValue("candidate", Peers.memberId(PeerId.parsePeer(request.getServerId())))
+                .addKeyValue("term", vote.getTerm())
+                .log("granted a pre-vote, because no leader is in contact");
+        return response;
     }
 
     private static boolean isLeader(RaftServerService service) {

@@ -263,13 +263,18 @@ public final class Cluster implements Closeable {
      * after a few seconds, as an operator might.
      */
     public Duration awaitWritable(Duration limit) throws IOException {
+        return awaitWritable(servers, limit);
+    }
+
+    /** Like {@link #awaitWritable(Duration)}, for some of the servers. */
+    public Duration awaitWritable(List<ServerProcess> selected, Duration limit) throws IOException {
         long started = System.nanoTime();
         boolean joinRequested = false;
-        for (ServerProcess server : servers) {
+        for (ServerProcess server : selected) {
             try (HttpConnection connection = connect(server)) {
                 if (!isWritableWithin(server, connection, joinRequested ? limit : TIMEOUT)) {
                     joinRequested = true;
-                    requestJoin();
+                    requestJoin(selected);
                     if (!isWritableWithin(server, connection, limit)) {
                         throw new IOException(server.name() + " accepts no write within " + limit + "; its log ends:\n"
                                 + logTail(server));
@@ -327,9 +332,9 @@ public final class Cluster implements Closeable {
         }
     }
 
-    private void requestJoin() {
-        for (ServerProcess server : servers) {
-            for (ServerProcess other : servers) {
+    private void requestJoin(List<ServerProcess> selected) {
+        for (ServerProcess server : selected) {
+            for (ServerProcess other : selected) {
                 try (HttpConnection connection = connect(server)) {
                     connection.put("/v1/agent/join/" + other.serfAddress(), "");
                 } catch (IOException unreachable) {
@@ -355,6 +360,11 @@ public final class Cluster implements Closeable {
     /** Drops all packets from one server to another. */
     public void cut(ServerProcess from, ServerProcess to) throws IOException {
         requireNetwork().cut(from.address(), to.address());
+    }
+
+    /** Drops the Raft and RPC connections that one server opens to another. Gossip and the reverse direction work. */
+    public void blockConnections(ServerProcess from, ServerProcess to) throws IOException {
+        requireNetwork().blockConnections(from.address(), to.address());
     }
 
     private Network requireNetwork() {

@@ -124,17 +124,29 @@ final class Network implements Closeable {
 
     /** Starts dropping all packets from one address or range to another. */
     void cut(String from, String to) throws IOException {
-        if (cuts.add(from + ">" + to)) {
-            router.run("ip", "rule", "add", "pref", "100", "from", from, "to", to, "blackhole");
+        addRule("from " + from + " to " + to);
+    }
+
+    /** Starts dropping the connections that one address opens to another's server port, including established ones. */
+    void blockConnections(String from, String to) throws IOException {
+        addRule("from " + from + " to " + to + " ipproto 6 dport " + SERVER_PORT);
+    }
+
+    private void addRule(String selector) throws IOException {
+        if (cuts.add(selector)) {
+            changeRule("add", selector);
         }
+    }
+
+    private void changeRule(String operation, String selector) throws IOException {
+        router.run(("ip rule " + operation + " pref 100 " + selector + " blackhole").split(" ", -1));
     }
 
     /** Removes all partitions. */
     void heal() throws IOException {
-        for (String cut : Set.copyOf(cuts)) {
-            String[] ends = cut.split(">", -1);
-            router.run("ip", "rule", "del", "pref", "100", "from", ends[0], "to", ends[1], "blackhole");
-            cuts.remove(cut);
+        for (String selector : Set.copyOf(cuts)) {
+            changeRule("del", selector);
+            cuts.remove(selector);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** All kinds of faults. */
@@ -44,6 +45,8 @@ public final class Nemeses {
                 new LeadershipTransfers(),
                 new SnapshotInstall(),
                 new LostDisk());
-        return Stream.concat(others, network);
+        Stream<Nemesis> minority = Stream.of(Victim.FOLLOWER, Victim.LEADER)
+                .flatMap(victim -> Stream.of(MinorityFault.Kind.values()).map(kind -> new MinorityFault(victim, kind)));
+        return Stream.of(others, network, minority).flatMap(Function.identity());
     }
 }
