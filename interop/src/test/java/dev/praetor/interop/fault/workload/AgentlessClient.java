@@ -38,7 +38,7 @@ final class AgentlessClient implements Client {
     /** The TTL outlasts any run, so only an election or a clock jump that is mishandled can expire it. */
     private static List<Stage> stages(String id) {
         String definition = """
-            {"ID": "%s", "Name": "leased", "Address": "127.0.0.1",
+            {"ID": "%s", "Name": "leased", "Address": "192.0.2.1",
              "Check": {"TTL": "24h", "Status": "warning", "DeregisterCriticalServiceAfter": "5s"}}
             """.formatted(id);
         return List.of(
