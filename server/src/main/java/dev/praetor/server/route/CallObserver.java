@@ -20,8 +20,9 @@ public interface CallObserver {
     }
 
     /**
-     * Runs a call's endpoint on this server. The call may throw instead of returning a failed reply. If it fails with a
-     * {@linkplain LeaderHold#isRetried retried} error, it had no effect and is served again, here or elsewhere.
+     * Runs a call's endpoint on this server. The call may throw instead of returning a failed reply, and the
+     * exception must propagate. If it fails with a {@linkplain LeaderHold#isRetried retried} error, it had no
+     * effect and is served again, here or elsewhere.
      */
     default <Q, R> Reply<RpcResponse<R>> serve(Method<Q, R> method, Q request, Supplier<Reply<RpcResponse<R>>> call) {
         return call.get();

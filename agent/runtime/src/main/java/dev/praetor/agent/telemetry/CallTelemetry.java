@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -59,7 +60,7 @@ public final class CallTelemetry implements CallObserver {
             return call.get();
         }
         long start = System.nanoTime();
-        return attempt(call).peek(outcome -> {
+        return observe(call, outcome -> {
             double millis = (System.nanoTime() - start) / 1e6;
             // The caller chooses the target datacenter, so the number of series needs a limit.
             metrics.named().add(millis, "rpc.server.call", labels(method, request, outcome instanceof Outcome.Failure));
@@ -118,18 +119,20 @@ public final class CallTelemetry implements CallObserver {
 
     private static <T> Reply<T> timed(Sample timer, Supplier<Reply<T>> call) {
         long start = System.nanoTime();
-        return attempt(call).peek(outcome -> {
+        return observe(call, outcome -> {
             if (!(outcome instanceof Outcome.Failure<T>(Throwable cause) && LeaderHold.isRetried(cause))) {
                 timer.addSince(start);
             }
         });
     }
 
-    private static <T> Reply<T> attempt(Supplier<Reply<T>> call) {
+    /** An exception stays an exception, because routing handles it differently from a failed reply. */
+    private static <T> Reply<T> observe(Supplier<Reply<T>> call, Consumer<Outcome<T>> observer) {
         try {
-            return call.get();
+            return call.get().peek(observer);
         } catch (RuntimeException failure) {
-            return Reply.failed(failure);
+            observer.accept(new Outcome.Failure<>(failure));
+            throw failure;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.agent.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.Bytes;
@@ -212,6 +213,19 @@ class TelemetryTest {
         assertThat(json())
                 .contains("{\"Name\":\"consul.kvs.apply\",\"Count\":2,")
                 .doesNotContain("rpc.query");
+    }
+
+    @Test
+    void timesAThrownRejectionAndRethrowsIt() {
+        CallTelemetry calls = new CallTelemetry(metrics, "dc1", () -> true);
+        RuntimeException rejection = new IllegalStateException("rejected");
+
+        assertThatThrownBy(() ->
+                        calls.serve(KvMethods.APPLY, (KVSRequest) set("set").request(), () -> {
+                            throw rejection;
+                        }))
+                .isSameAs(rejection);
+        assertThat(json()).contains("{\"Name\":\"consul.kvs.apply\",\"Count\":1,");
     }
 
     @Test
