@@ -210,6 +210,14 @@ final class AgentlessApiTest {
     }
 
     @Test
+    void rejectsALargeDefinition() {
+        String check =
+                "{'HTTP':'http://127.0.0.2/','Interval':'1h','Header':{'X-Tag':[" + "'a',".repeat(20_000) + "'a']}}";
+        assertThat(body(400, put(follower, REGISTER, "{'Name':'large','Check':" + check + "}")))
+                .contains("Check 'service:large' is too large", "the limit is 65536");
+    }
+
+    @Test
     void noReadOrLogShowsADefinition() throws IOException {
         try (ServerSocket target = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.2"))) {
             String url = "http://me:hunter2@127.0.0.2:" + target.getLocalPort() + "/?key=hunter2";

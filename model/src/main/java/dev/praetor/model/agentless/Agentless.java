@@ -1,8 +1,10 @@
 package dev.praetor.model.agentless;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.text.Excerpt;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** The catalog node of the instances that the cluster owns. */
@@ -24,6 +26,7 @@ public final class Agentless {
 
     private static final int MAX_CHECKS_BYTES = 1 << 20;
     private static final int BYTES_PER_CHECK = 1024;
+    private static final int MAX_DEFINITION_BYTES = 64 << 10;
 
     private Agentless() {}
 
@@ -36,6 +39,18 @@ public final class Agentless {
                 : "Checks is too large: " + checks + " checks need " + bytes
                         + " bytes, and the limit per registration is " + MAX_CHECKS_BYTES
                         + "; use fewer checks or a shorter ID and name";
+    }
+
+    /**
+     * Returns the error if a new check definition is too large. Stored definitions are exempt, because earlier releases
+     * had no limit.
+     */
+    public static @Nullable String sizeViolation(OwnedCheck check) {
+        int bytes = check.definition().getBytes(StandardCharsets.UTF_8).length;
+        return bytes <= MAX_DEFINITION_BYTES
+                ? null
+                : "Check " + GoQuote.quote(Excerpt.of(check.check().checkId())) + " is too large: its definition has "
+                        + bytes + " bytes, and the limit is " + MAX_DEFINITION_BYTES + "; use a shorter Header or Body";
     }
 
     /** Returns the error for a proxy or gateway. */

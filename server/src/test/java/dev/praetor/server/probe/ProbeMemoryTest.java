@@ -1,13 +1,23 @@
 package dev.praetor.server.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.check.ProbeBuilder;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.agentless.ClusterRegistration;
+import dev.praetor.model.agentless.OwnedCheck;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.probe.ProbeReport;
+import dev.praetor.protocol.AgentlessMethods;
+import dev.praetor.server.TestServer;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.lifecycle.AgentlessCommands;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ProbeMemoryTest {
@@ -32,13 +42,38 @@ class ProbeMemoryTest {
         assertThat(started).containsExactly("first", "small", "over the limit", "last", "first");
     }
 
-    /** The helper proposes the command directly, as an earlier release without the size limit did. */
+    private static ClusterRegistration largeRegistration() {
+        String definition =
+                "{\"TCP\":\"web\",\"Interval\":\"1s\",\"Header\":{\"X-Tag\":[" + "\"a\",".repeat(20_000) + "\"a\"]}}";
+        HealthCheck row = new HealthCheckBuilder()
+                .node(Agentless.NODE)
+                .checkId("web")
+                .serviceId("web")
+                .build();
+        NodeService service = new NodeServiceBuilder().id("web").service("web").build();
+        return new ClusterRegistration(
+                "", "web", service, List.of(new OwnedCheck(row, definition)), true, TestServer.NO_TOKEN);
+    }
+
     @Test
-    void keepsProbingAStoredDefinitionThatWouldNowBeRejected() {
+    void rejectsALargeDefinitionBeforeTheLog() {
         try (ProbeCluster probes = new ProbeCluster()) {
-            probes.register(
-                    "web", new ProbeBuilder().tcp("web").header(Map.of("X-Tag", Collections.nCopies(20_000, "a"))));
-            probes.advance(2);
+            long index = probes.state().index();
+
+            assertThatThrownBy(() -> probes.leader().call(AgentlessMethods.REGISTER, largeRegistration()))
+                    .hasMessageContainingAll("Check \"web\" is too large", "the limit is 65536");
+            assertThat(probes.state().index()).isEqualTo(index);
+        }
+    }
+
+    @Test
+    void probesALargeDefinitionThatAnEarlierReleaseStored() {
+        try (ProbeCluster probes = new ProbeCluster()) {
+            probes.leader()
+                    .node
+                    .consensus()
+                    .apply(new Command(AgentlessCommands.REGISTER, largeRegistration()), Consensus.ANY_TERM);
+            probes.advance(3);
 
             assertThat(probes.check("web").status()).isEqualTo("passing");
             assertThat(probes.observe()).containsOnlyKeys("web");

@@ -165,7 +165,7 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
                             .build(),
                     "");
         }
-        CheckType type = StoredChecks.decode(owned.definition());
+        CheckType type = StoredChecks.decode(requireSmall(owned).definition());
         if (type == null || id.isEmpty() || Agentless.isReservedCheck(id) || !CheckRules.isStatus(check.status())) {
             throw new RpcException(
                     "Invalid check " + GoQuote.quote(id) + ": its ID, status or definition is not allowed");
@@ -174,6 +174,15 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
                 .type(CheckKind.reported(type.probe()).apiName())
                 .interval(check.interval())
                 .timeout(check.timeout());
-        return new OwnedCheck(row.build(), StoredChecks.encode(type));
+        // Escaping can make the definition longer.
+        return requireSmall(new OwnedCheck(row.build(), StoredChecks.encode(type)));
+    }
+
+    private static OwnedCheck requireSmall(OwnedCheck check) {
+        String tooLarge = Agentless.sizeViolation(check);
+        if (tooLarge != null) {
+            throw new RpcException(tooLarge);
+        }
+        return check;
     }
 }

@@ -121,7 +121,7 @@ final class ClusterRegistrations {
         if (Agentless.isReservedCheck(row.checkId())) {
             throw new HttpError(400, "The CheckID " + GoQuote.quote(row.checkId()) + " needs a local agent");
         }
-        return new OwnedCheck(
+        OwnedCheck check = new OwnedCheck(
                 HealthCheckBuilder.from(row)
                         .status(type.status())
                         .serviceId("")
@@ -129,5 +129,10 @@ final class ClusterRegistrations {
                         .serviceTags(null)
                         .build(),
                 StoredChecks.encode(type));
+        String tooLarge = Agentless.sizeViolation(check);
+        if (tooLarge != null) {
+            throw new HttpError(400, tooLarge);
+        }
+        return check;
     }
 }
