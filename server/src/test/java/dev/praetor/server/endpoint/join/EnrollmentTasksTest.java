@@ -6,17 +6,23 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBatchDeleteRequest;
+import dev.praetor.model.join.CaRotation;
+import dev.praetor.model.join.CaRotationCommand;
+import dev.praetor.model.join.CaRotationOptions;
 import dev.praetor.model.join.ClusterSeed;
 import dev.praetor.model.join.DnsPolicy;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.join.NodeCertificates;
+import dev.praetor.server.join.RotationPlanner;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclStateModule;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.join.JoinTables;
+import dev.praetor.state.join.RotationTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -93,6 +99,26 @@ class EnrollmentTasksTest {
         settle();
 
         assertThat(dnsPolicy()).isNull();
+    }
+
+    @Test
+    void rotationAdvancesOnlyOnceEveryNodeHasConfirmed() {
+        CaRotation plan = RotationPlanner.plan(
+                state(), CaRotationOptions.DEFAULT, Instant.ofEpochMilli(cluster.clock.wallMillis()));
+        rotate(CaRotationCommand.start("", plan));
+        for (int phase = 0; phase < 3; phase++) {
+            assertThat(RotationTables.pending(state()))
+                    .extracting(EnrolledNode::name)
+                    .containsExactly(node.name());
+            rotate(CaRotationCommand.confirm(RotationTables.step(state()), node));
+        }
+
+        assertThat(RotationTables.inProgress(state())).isFalse();
+    }
+
+    private void rotate(CaRotationCommand command) {
+        first.node.consensus().apply(new Command(JoinStateModule.CA_ROTATION, command), Consensus.ANY_TERM);
+        settle();
     }
 
     @Test
