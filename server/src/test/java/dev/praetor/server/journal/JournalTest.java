@@ -21,6 +21,8 @@ import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.settings.SettingsUpdate;
+import dev.praetor.model.settings.StoredSettings;
 import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
@@ -32,6 +34,8 @@ import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.settings.SettingsStateModule;
+import dev.praetor.state.settings.SettingsTable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -129,6 +133,51 @@ class JournalTest {
             assertThat(fixture.view().manifest().erasures).isEmpty();
         }
         assertThat(storedValues()).contains("kept-value").doesNotContain("leaked-value");
+    }
+
+    private static void storeExclusions(JournalFixture fixture, String json) {
+        StoredSettings previous =
+                Objects.requireNonNullElse(SettingsTable.stored(fixture.state()), StoredSettings.NONE);
+        StoredSettings next = new StoredSettings(Map.of(HistorySettings.EXCLUDE_PREFIXES, json), List.of());
+        fixture.apply(SettingsStateModule.UPDATE_SETTINGS, new SettingsUpdate(next, "", previous, ""));
+    }
+
+    @Test
+    void newServerKeepsNoValueThatTheClusterExcludes() throws RocksDBException {
+        try (JournalFixture leader = new JournalFixture(HistorySettings.IN_MEMORY, null);
+                JournalFixture joining = new JournalFixture(HistorySettings.DEFAULT, directory)) {
+            leader.put("secrets/db", "earlier-value");
+            storeExclusions(leader, "[\"secrets/\"]");
+            leader.put("secrets/db", "later-value");
+            leader.put("other", "kept-value");
+
+            joining.replicate(leader);
+
+            assertThat(joining.records())
+                    .extracting(record -> record.name().utf8())
+                    .containsExactly("other");
+        }
+        assertThat(storedValues()).contains("kept-value").doesNotContain("earlier-value", "later-value");
+    }
+
+    @Test
+    void replayOfAnOldExclusionHidesNoLaterRecord() {
+        try (JournalFixture fixture = new JournalFixture(HistorySettings.DEFAULT, directory)) {
+            StateSnapshot empty = fixture.state();
+            storeExclusions(fixture, "[\"app/\"]");
+            fixture.put("app/hidden", "1");
+            storeExclusions(fixture, "[\"secrets/\"]");
+            fixture.put("app/shown", "1");
+            fixture.put("vault/shown", "1");
+
+            fixture.stop();
+            fixture.restart(HistorySettings.DEFAULT, empty);
+            fixture.put("secrets/hidden", "1");
+
+            assertThat(fixture.records())
+                    .extracting(record -> record.name().utf8())
+                    .containsExactly("app/shown", "vault/shown");
+        }
     }
 
     @Test
