@@ -30,6 +30,9 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
     private static final String NOT_AUTHORIZED =
             "a root or intermediate certificate is not authorized to sign for this name: ";
 
+    /** Go's limit on the number of names times the number of constraints. */
+    private static final int MAX_COMPARISONS = 250_000;
+
     private static final Pattern URI_HOST =
             Pattern.compile("(?s)[^:/?#]+://(?:[^/?#]*@)?([^/?#:@%\\[]+)(?::[0-9]*)?(?:[/?#].*)?");
 
@@ -81,6 +84,7 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
 
     private @Nullable String rejection(boolean critical, List<X509Certificate> path) throws UnknownHostException {
         int handled = 0;
+        int comparisons = 0;
         for (Type type : Type.values()) {
             CaConstraints ofType = new CaConstraints(type.select(permitted), type.select(excluded));
             if (ofType.size() == 0) {
@@ -89,6 +93,10 @@ record CaConstraints(List<GeneralName> permitted, List<GeneralName> excluded) {
             handled += ofType.size();
             for (X509Certificate certificate : path) {
                 for (String name : CertificateRules.names(certificate, type.tag)) {
+                    comparisons += ofType.size();
+                    if (comparisons > MAX_COMPARISONS) {
+                        return "too many names to compare with name constraints";
+                    }
                     String reason = ofType.rejection(type, name);
                     if (reason != null) {
                         return NOT_AUTHORIZED + reason;

@@ -6,6 +6,7 @@ import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.DSAPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -147,6 +148,10 @@ final class ChainValidator {
         if (notCa || keyUsage != null && !keyUsage[5]) {
             return "x509: invalid signature: parent certificate cannot sign this kind of certificate";
         }
+        if (candidate.getPublicKey() instanceof DSAPublicKey) {
+            // The JDK does not limit the size of these keys, and the peer may have chosen this one.
+            return "x509: cannot verify signature: algorithm unimplemented";
+        }
         try {
             certificate.verify(candidate.getPublicKey());
             return null;
@@ -174,14 +179,6 @@ final class ChainValidator {
         if (validityError != null) {
             return validityError;
         }
-        byte[] constraints = authority.getExtensionValue(NAME_CONSTRAINTS);
-        String nameError = constraints == null
-                ? null
-                : CaConstraints.rejection(
-                        constraints, criticalExtensions(authority).contains(NAME_CONSTRAINTS), path);
-        if (nameError != null) {
-            return nameError;
-        }
         if (authority.getBasicConstraints() < 0) {
             // An old certificate may be a root, because the operator chose it. Any leaf could pose as an intermediate.
             return trusted.contains(authority) ? null : "certificate is not authorized to sign other certificates";
@@ -197,10 +194,32 @@ final class ChainValidator {
 
     /** Returns why a path from the leaf to a trusted CA is invalid, or {@code null} if it is valid. */
     private @Nullable String pathError(List<X509Certificate> path) {
+        String nameError = nameError(path);
+        if (nameError != null) {
+            return nameError;
+        }
         if (!path.stream().allMatch(this::isPermitted)) {
             return "certificate specifies an incompatible key usage";
         }
         return path.getFirst() instanceof NamelessCertificate ? weakness(path) : null;
+    }
+
+    /**
+     * Applies each CA's name constraints to the certificates below it. This is expensive, so it waits until the path is
+     * complete. Before that, the CAs may be the peer's own invention.
+     */
+    private static @Nullable String nameError(List<X509Certificate> path) {
+        for (int at = 1; at < path.size(); at++) {
+            byte[] constraints = path.get(at).getExtensionValue(NAME_CONSTRAINTS);
+            if (constraints != null) {
+                boolean critical = criticalExtensions(path.get(at)).contains(NAME_CONSTRAINTS);
+                String error = CaConstraints.rejection(constraints, critical, path.subList(0, at));
+                if (error != null) {
+                    return error;
+                }
+            }
+        }
+        return null;
     }
 
     private static @Nullable String weakness(List<X509Certificate> path) {

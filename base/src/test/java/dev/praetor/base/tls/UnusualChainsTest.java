@@ -12,14 +12,17 @@ import java.math.BigInteger;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.bouncycastle.asn1.ASN1Encodable;
@@ -29,6 +32,7 @@ import org.bouncycastle.asn1.DERBitString;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.DERTaggedObject;
+import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -55,17 +59,20 @@ final class UnusualChainsTest {
             "uri", GeneralName.uniformResourceIdentifier,
             "dir", GeneralName.directoryName);
 
+    private static final Map<String, ASN1ObjectIdentifier> ALGORITHMS = Map.of(
+            "SHA1withECDSA", X9ObjectIdentifiers.ecdsa_with_SHA1,
+            "SHA256withECDSA", X9ObjectIdentifiers.ecdsa_with_SHA256,
+            "SHA256withDSA", NISTObjectIdentifiers.dsa_with_sha256);
+
     private String algorithm = "SHA256withECDSA";
+    private Callable<KeyPair> keys = CertificateAuthority::newKeys;
 
     /** Issues a certificate, which has version 1 if it has no extensions, and is self-signed if it has no issuer. */
     private Identity issue(@Nullable Identity issuer, String commonName, Extension... extensions) throws Exception {
-        KeyPair keys = CertificateAuthority.newKeys();
+        KeyPair pair = keys.call();
         X500Name subject =
                 commonName.isEmpty() ? X500Name.getInstance(new DERSequence()) : new X500Name("CN=" + commonName);
-        AlgorithmIdentifier signedWith = new AlgorithmIdentifier(
-                algorithm.startsWith("SHA1")
-                        ? X9ObjectIdentifiers.ecdsa_with_SHA1
-                        : X9ObjectIdentifiers.ecdsa_with_SHA256);
+        AlgorithmIdentifier signedWith = new AlgorithmIdentifier(ALGORITHMS.get(algorithm));
         Instant now = Instant.now();
         List<ASN1Encodable> fields = new ArrayList<>(List.of(
                 new ASN1Integer(BigInteger.ONE),
@@ -78,14 +85,14 @@ final class UnusualChainsTest {
                                 .getEncoded()),
                 sequence(new Time(Date.from(now.minusSeconds(3600))), new Time(Date.from(now.plusSeconds(3600)))),
                 subject,
-                SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded())));
+                SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded())));
         if (extensions.length > 0) {
             fields.addFirst(new DERTaggedObject(0, new ASN1Integer(2)));
             fields.add(new DERTaggedObject(3, sequence(extensions)));
         }
         DERSequence content = sequence(fields.toArray(new ASN1Encodable[0]));
         Signature signer = Signature.getInstance(algorithm);
-        signer.initSign(issuer == null ? keys.getPrivate() : issuer.key());
+        signer.initSign(issuer == null ? pair.getPrivate() : issuer.key());
         signer.update(content.getEncoded());
         byte[] der =
                 sequence(content, signedWith, new DERBitString(signer.sign())).getEncoded();
@@ -93,7 +100,7 @@ final class UnusualChainsTest {
         return new Identity(
                 Stream.concat(Stream.of(certificate), issuer == null ? Stream.of() : issuer.chain().stream())
                         .toList(),
-                keys.getPrivate());
+                pair.getPrivate());
     }
 
     private static DERSequence sequence(ASN1Encodable... elements) {
@@ -172,6 +179,39 @@ final class UnusualChainsTest {
         assertThat(verdict(issue(root, "leaf", altName(name)), root)).endsWith(expected);
         assertThat(verdict(issue(issue(root, "ca", ca(), altName(name)), "leaf"), root))
                 .endsWith(expected);
+    }
+
+    @Test
+    void limitsTheWorkOfNameConstraints() throws Exception {
+        GeneralName[] names = new GeneralName[501];
+        Arrays.fill(names, name("dns:a"));
+        GeneralSubtree[] trees = new GeneralSubtree[500];
+        Arrays.fill(trees, new GeneralSubtree(name("dns:b")));
+        Extension excluded = Extension.create(Extension.nameConstraints, true, new NameConstraints(null, trees));
+        Identity root = issue(null, "root", ca());
+        Identity leaf = issue(
+                issue(root, "ca", ca(), excluded),
+                "leaf",
+                Extension.create(Extension.subjectAlternativeName, false, new GeneralNames(names)));
+        assertThat(verdict(leaf, root)).isEqualTo("x509: too many names to compare with name constraints");
+        // Anyone can make a chain like this, so its constraints must not be evaluated.
+        assertThat(verdict(leaf, issue(null, "other", ca()))).isEqualTo("x509: " + ChainValidator.UNKNOWN_AUTHORITY);
+    }
+
+    @Test
+    void neverVerifiesASignatureWithADsaKey() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("DSA");
+        generator.initialize(2048);
+        keys = generator::generateKeyPair;
+        algorithm = "SHA256withDSA";
+        Identity root = issue(null, "root", ca());
+        keys = CertificateAuthority::newKeys;
+        assertThat(verdict(issue(root, "leaf"), root)).contains("algorithm unimplemented");
+        X509Certificate[] chain = {root.chain().getFirst()};
+        assertThatThrownBy(() -> new TrustAll().checkClientTrusted(chain, "DSA"))
+                .hasMessageEndingWith("*dsa.PublicKey");
+        assertThatThrownBy(() -> new TrustAll().checkServerTrusted(chain, "DHE_DSS"))
+                .hasMessageEndingWith("*dsa.PublicKey");
     }
 
     @Test
