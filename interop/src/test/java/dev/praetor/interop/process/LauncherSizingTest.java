@@ -159,6 +159,7 @@ final class LauncherSizingTest {
         "25.0.3, true",
         "25.0.4.1, true",
         "25.0.5, true",
+        "25.0.5.0.1, true",
         "25.0.5.1, false",
         "25.0.6, false",
         "25.0.10, false"
