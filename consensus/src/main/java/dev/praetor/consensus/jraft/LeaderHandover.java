@@ -24,23 +24,13 @@ final class LeaderHandover {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
-    private static final int MIN_CHECKS = 3;
-
-    /** Followers first connect to a new leader for these checks, and TLS takes seconds in a cold JVM. */
-    private static final Duration MIN_OUTAGE = Duration.ofSeconds(5);
-
     private final LeadershipFeed feed;
     private final LeaderReachability reachability;
     private final LeadershipTransfer transfer;
     private final Timers timers;
     private final Supplier<Duration> interval;
+    private final HandoverPolicy policy = new HandoverPolicy();
     private volatile boolean stopped;
-
-    /** The number of consecutive failed checks, which began in {@link #term} at {@link #sinceNanos}. */
-    private int failures;
-
-    private long term;
-    private long sinceNanos;
 
     LeaderHandover(
             LeadershipFeed feed,
@@ -79,28 +69,18 @@ final class LeaderHandover {
         Thread.startVirtualThread(() -> reachability.cutOffQuorum(false).whenDone(outcome -> {
             List<String> cutOff =
                     outcome instanceof Outcome.Success<List<String>>(List<String> voters) ? voters : List.of();
-            if (isOutage(leadership.term(), !cutOff.isEmpty(), System.nanoTime())) {
-                Thread.startVirtualThread(() -> handOver(cutOff));
-            } else {
-                scheduleCheck();
+            if (cutOff.isEmpty()) {
+                policy.reachable();
+            } else if (policy.unreachable(leadership.term(), System.nanoTime())) {
+                Thread.startVirtualThread(() -> handOver(cutOff, leadership.term()));
+                return;
             }
+            scheduleCheck();
         }));
     }
 
-    /** Records the result of a check, and returns whether the leader has been unreachable for long enough. */
-    private boolean isOutage(long checkedTerm, boolean failed, long nowNanos) {
-        if (failures == 0 || checkedTerm != term) {
-            failures = 0;
-            term = checkedTerm;
-            sinceNanos = nowNanos;
-        }
-        failures = failed ? failures + 1 : 0;
-        return failures >= MIN_CHECKS && nowNanos - sinceNanos >= MIN_OUTAGE.toNanos();
-    }
-
-    /** Tries another voter each time, in case one is too far behind to take over. */
-    private void handOver(List<String> cutOff) {
-        String successor = cutOff.stream().sorted().toList().get(failures % cutOff.size());
+    private void handOver(List<String> cutOff, long term) {
+        String successor = policy.successor(cutOff);
         LOG.atWarn()
                 .addKeyValue("servers", String.join(",", cutOff))
                 .addKeyValue("successor", successor)
@@ -109,6 +89,7 @@ final class LeaderHandover {
                         + " check that the firewall allows inbound connections to the server port");
         transfer.transferTo(successor).whenDone(outcome -> {
             if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
+                policy.transferFailed();
                 LOG.atWarn().addKeyValue("error", cause.getMessage()).log("failed to transfer leadership");
             }
             scheduleCheck();

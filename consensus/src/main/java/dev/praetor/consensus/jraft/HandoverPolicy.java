@@ -1,0 +1,59 @@
+package dev.praetor.consensus.jraft;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Decides when an unreachable leader transfers its leadership, and to which server.
+ *
+ * <p>A transfer can fail every time: if the followers cannot open any connection, they cannot collect votes either, and
+ * the same leader is elected again. Each attempt interrupts the clients that reach it directly, so the wait doubles
+ * after a failure. Not thread-safe; the caller supplies the time.
+ */
+final class HandoverPolicy {
+
+    private static final int MIN_CHECKS = 3;
+
+    /** Followers first connect to a new leader for these checks, and TLS takes seconds in a cold JVM. */
+    private static final Duration MIN_OUTAGE = Duration.ofSeconds(5);
+
+    /** Limits the wait to about five minutes. */
+    private static final int MAX_DOUBLINGS = 6;
+
+    /** The number of consecutive failed checks, which began in {@link #term} at {@link #sinceNanos}. */
+    private int failedChecks;
+
+    private long term;
+    private long sinceNanos;
+
+    /** Outlasts terms, because a failed transfer usually ends one. */
+    private int failedTransfers;
+
+    /** Records a check in which a quorum could reach the leader. */
+    void reachable() {
+        failedChecks = 0;
+        failedTransfers = 0;
+    }
+
+    /** Records a failed check, and returns whether a transfer is due. */
+    boolean unreachable(long checkedTerm, long nowNanos) {
+        if (failedChecks == 0 || checkedTerm != term) {
+            failedChecks = 0;
+            term = checkedTerm;
+            sinceNanos = nowNanos;
+        }
+        failedChecks++;
+        long wait = MIN_OUTAGE.toNanos() << Math.min(failedTransfers, MAX_DOUBLINGS);
+        return failedChecks >= MIN_CHECKS && nowNanos - sinceNanos >= wait;
+    }
+
+    /** Chooses another voter after each failure, in case one is too far behind or cannot collect votes. */
+    String successor(List<String> cutOff) {
+        return cutOff.stream().sorted().toList().get(failedTransfers % cutOff.size());
+    }
+
+    void transferFailed() {
+        failedChecks = 0;
+        failedTransfers++;
+    }
+}
