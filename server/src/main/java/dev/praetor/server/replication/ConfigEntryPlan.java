@@ -84,42 +84,66 @@ final class ConfigEntryPlan {
         List<Change> remaining = new ArrayList<>();
         deleted.stream().sorted(ORDER.reversed()).forEach(entry -> remaining.add(new Change(entry, true)));
         written.stream().sorted(ORDER).forEach(entry -> remaining.add(new Change(entry, false)));
+        MeshConfigEntry mesh = finalMesh(state, deleted, written);
+        if (remaining.size() > MAX_TRIED) {
+            return untried(remaining, mesh);
+        }
         List<Command> commands = new ArrayList<>();
-        if (remaining.size() <= MAX_TRIED) {
-            TrialState trial = new TrialState(state);
+        TrialState trial = new TrialState(state);
+        moveValid(trial, remaining, commands);
+        boolean permissive = remaining.stream().anyMatch(Change::isPermissive);
+        if (permissive) {
+            Change allow = allowPermissive(mesh);
+            allow.tryOn(trial);
+            commands.add(allow.command());
             moveValid(trial, remaining, commands);
-            Change restoreMesh = remaining.stream().anyMatch(Change::isPermissive)
-                    ? allowPermissive(trial, finalMesh(state, deleted, written), commands)
-                    : null;
+        }
+        ConfigBatchRequest batch = tryTogether(trial, remaining);
+        if (batch != null) {
+            commands.add(new Command(ConfigEntryStateModule.CONFIG_BATCH, batch));
+            remaining.removeIf(change -> !change.deletes());
             moveValid(trial, remaining, commands);
-            ConfigBatchRequest batch = tryTogether(trial, remaining);
-            if (batch != null) {
-                commands.add(new Command(ConfigEntryStateModule.CONFIG_BATCH, batch));
-                remaining.removeIf(change -> !change.deletes());
-                moveValid(trial, remaining, commands);
-            }
-            if (restoreMesh != null) {
-                commands.add(restoreMesh.command());
-            }
+        }
+        if (permissive) {
+            commands.add(restore(mesh).command());
         }
         remaining.forEach(change -> commands.add(change.command()));
         return commands;
     }
 
     /**
+     * A round ends at its first rejected command. If that were a permissive entry, every round would stop before it
+     * reached the mesh entry that allows the mode.
+     */
+    private static List<Command> untried(List<Change> changes, @Nullable MeshConfigEntry mesh) {
+        List<Change> ordered = new ArrayList<>();
+        boolean allowed = false;
+        for (Change change : changes) {
+            if (!allowed && change.isPermissive()) {
+                ordered.add(allowPermissive(mesh));
+                allowed = true;
+            }
+            ordered.add(change);
+        }
+        if (allowed) {
+            ordered.add(restore(mesh));
+        }
+        return ordered.stream().map(Change::command).toList();
+    }
+
+    /**
      * The mesh entry must allow permissive mutual TLS only when it is turned on, and may have forbidden it again since.
      * Allows it for the rest of the round, which grants nothing because clients write config entries in the primary.
-     *
-     * @return the change that restores the mesh entry
      */
-    private static Change allowPermissive(TrialState trial, @Nullable MeshConfigEntry mesh, List<Command> commands) {
+    private static Change allowPermissive(@Nullable MeshConfigEntry mesh) {
         MeshConfigEntryBuilder builder =
                 mesh == null ? new MeshConfigEntryBuilder() : MeshConfigEntryBuilder.from(mesh);
-        ConfigEntry allowing = EntryHash.withHash(
-                builder.allowEnablingPermissiveMutualTls(true).build());
-        trial.write(allowing);
-        commands.add(new Change(allowing, false).command());
-        return mesh == null ? new Change(allowing, true) : new Change(mesh, false);
+        return new Change(EntryHash.withHash(builder.allowEnablingPermissiveMutualTls(true).build()), false);
+    }
+
+    /** Returns the change that undoes {@link #allowPermissive}. */
+    private static Change restore(@Nullable MeshConfigEntry mesh) {
+        return mesh == null ? new Change(allowPermissive(null).entry(), true) : new Change(mesh, false);
     }
 
     private static @Nullable MeshConfigEntry finalMesh(

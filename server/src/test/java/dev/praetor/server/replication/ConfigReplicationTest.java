@@ -165,6 +165,24 @@ class ConfigReplicationTest {
         assertThat(withoutIndexes(secondary)).hasSize(keepsMeshEntry ? 2 : 1).isEqualTo(withoutIndexes(primary));
     }
 
+    /** A round of this size is not tried first, and the mesh entry is written after the service defaults. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replicatesHundredsOfPermissiveServices(boolean stillAllowed) {
+        write(primary, EntryReader.read(Map.of("Kind", "mesh", "AllowEnablingPermissiveMutualTLS", true)));
+        for (int i = 0; i < 300; i++) {
+            write(
+                    primary,
+                    EntryReader.read(
+                            Map.of("Kind", "service-defaults", "Name", "web" + i, "MutualTLSMode", "permissive")));
+        }
+        write(primary, EntryReader.read(Map.of("Kind", "mesh", "AllowEnablingPermissiveMutualTLS", stillAllowed)));
+
+        replicateOnce();
+
+        assertThat(withoutIndexes(secondary)).hasSize(301).isEqualTo(withoutIndexes(primary));
+    }
+
     /** Consul computes other hashes, and its older releases have none. */
     @ParameterizedTest
     @ValueSource(longs = {0, 42})
