@@ -30,6 +30,8 @@ final class EventReader implements AutoCloseable {
         }
     }
 
+    private static final long PATIENCE_SECONDS = 60;
+
     private final HttpResponse<InputStream> response;
     private final BufferedReader lines;
     private final Map<Object, Object> rows = new HashMap<>();
@@ -68,10 +70,17 @@ final class EventReader implements AutoCloseable {
         return Set.copyOf(rows.values());
     }
 
-    /** Returns the next event that is not a comment. */
+    /** Returns the next event that is not a comment. Heartbeats keep a stream from ever timing out by itself. */
     Event next() throws IOException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         Event event = nextOrComment();
-        return event.name().equals("comment") ? next() : event;
+        while (event.name().equals("comment")) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException("only comments from " + response.uri() + " after " + lastId);
+            }
+            event = nextOrComment();
+        }
+        return event;
     }
 
     Event nextOrComment() throws IOException {
@@ -116,7 +125,7 @@ final class EventReader implements AutoCloseable {
     /** Closes the stream if it stays silent, so that a missing event fails the test. */
     private @Nullable String readLineOrEnd() throws IOException {
         CompletableFuture<Boolean> read = new CompletableFuture<>();
-        var _ = read.orTimeout(60, TimeUnit.SECONDS).exceptionally(_ -> closeQuietly());
+        var _ = read.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).exceptionally(_ -> closeQuietly());
         try {
             return lines.readLine();
         } catch (IOException failure) {

@@ -79,8 +79,9 @@ class EventStreamsTest {
                     streams.get(resumed).resume(anyServer(random, tokens.get(resumed % 2)), paths.get(resumed / 2)));
             for (int stream = 0; stream < streams.size(); stream++) {
                 String path = paths.get(stream / 2).replace("&stale", "");
-                Set<Object> expected = Set.copyOf(rows(new ApiClient(root.port(), tokens.get(stream % 2)).get(path)));
-                while (!streams.get(stream).rows().equals(expected)) {
+                ApiClient plain = new ApiClient(root.port(), tokens.get(stream % 2));
+                // The servers register themselves in the background, so a stream may skip the result of one read.
+                while (!streams.get(stream).rows().equals(Set.copyOf(rows(plain.get(path))))) {
                     assertThat(streams.get(stream).next().name())
                             .as("%s with seed %d", path, seed)
                             .isIn("delta", "snapshot");

@@ -138,7 +138,10 @@ final class ConfigEntryPlan {
     private static Change allowPermissive(@Nullable MeshConfigEntry mesh) {
         MeshConfigEntryBuilder builder =
                 mesh == null ? new MeshConfigEntryBuilder() : MeshConfigEntryBuilder.from(mesh);
-        return new Change(EntryHash.withHash(builder.allowEnablingPermissiveMutualTls(true).build()), false);
+        return new Change(
+                EntryHash.withHash(
+                        builder.allowEnablingPermissiveMutualTls(true).build()),
+                false);
     }
 
     /** Returns the change that undoes {@link #allowPermissive}. */
