@@ -7,6 +7,7 @@ import dev.praetor.agent.config.key.AllKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.Kind;
 import dev.praetor.agent.config.key.NonPositive;
+import dev.praetor.agent.config.key.ServerKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,16 +47,32 @@ class NonPositiveDurationsTest {
     }
 
     @Test
-    void onlyLeewaysCanBeNegative() {
+    void onlyValuesThatReachNoTimerCanBeNegative() {
         assertThat(durations().filter(key -> key.nonPositive() == NonPositive.UNCHANGED))
-                .allMatch(key -> key.name().endsWith("_leeway"));
+                .allMatch(key -> key.name().endsWith("_leeway") || key.name().contains("reconnect_timeout"));
+    }
+
+    /** A file with such a value starts in Consul and in earlier releases, unless the setting has a minimum. */
+    @Test
+    void onlySettingsWithAMinimumAreRejected() {
+        assertThat(durations()
+                        .filter(key ->
+                                key.nonPositive() == NonPositive.REJECTED || key.nonPositive() == NonPositive.ONLY_ZERO)
+                        .map(Key::name))
+                .containsExactlyInAnyOrder(
+                        "agentless.default_lease",
+                        "cleanup.failed_node_after",
+                        "enrollment.cert_ttl",
+                        "history.max_age",
+                        "performance.grpc_keepalive_interval",
+                        "performance.grpc_keepalive_timeout",
+                        "server_rejoin_age_max");
     }
 
     @Test
     void errorsNameTheSettingAndItsValue() {
-        ConfigFixture.assertCollected("max_query_time = \"0\"", "max_query_time: duration '0' must be positive");
-        ConfigFixture.assertCollected(
-                "reconnect_timeout = \"-1h\"", "reconnect_timeout: duration '-1h' cannot be negative");
+        assertThatThrownBy(() -> read(ServerKeys.FAILED_NODE_AFTER, "-1h"))
+                .hasMessageContainingAll("cleanup.failed_node_after", "-1h");
     }
 
     private static void assertRejected(Key<?> key, String value) {
@@ -67,7 +84,8 @@ class NonPositiveDurationsTest {
     private static Object read(Key<?> key, String value) throws ConfigException {
         String blocks = key.name().replace(".", " { ");
         String ends = " }".repeat(key.name().split("\\.", -1).length - 1);
-        return ConfigFixture.dev(blocks + " = \"" + value + "\"" + ends)
+        String role = "server = " + !key.name().equals("advertise_reconnect_timeout");
+        return ConfigFixture.dev(role, blocks + " = \"" + value + "\"" + ends)
                 .settings()
                 .get(key);
     }

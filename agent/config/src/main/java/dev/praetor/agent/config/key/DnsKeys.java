@@ -34,8 +34,10 @@ public final class DnsKeys {
             .duration("dns_config.max_stale", ofDays(3650), "DNSMaxStale")
             .nonPositive(NonPositive.ZERO)
             .doc("Maximum age of a stale result.");
-    public static final Key<Duration> NODE_TTL =
-            RELOADABLE.duration("dns_config.node_ttl", ZERO, "DNSNodeTTL").doc("TTL of node records.");
+    public static final Key<Duration> NODE_TTL = RELOADABLE
+            .duration("dns_config.node_ttl", ZERO, "DNSNodeTTL")
+            .nonPositive(NonPositive.ZERO)
+            .doc("TTL of node records.");
     public static final Key<Map<String, String>> SERVICE_TTL = RELOADABLE
             .pairs("dns_config.service_ttl")
             .doc("TTLs by service name, or by prefix followed by `*`. The longest prefix wins.");

@@ -33,13 +33,16 @@ public final class GossipKeys {
     public static final Key<Duration> RECONNECT_TIMEOUT = KEYS.duration(
                     "reconnect_timeout", ZERO, "ReconnectTimeoutLAN")
             .scope(Scope.AGREE)
+            .nonPositive(NonPositive.UNCHANGED)
             .doc("Time until a failed LAN member is removed. 0 means 72h.");
     public static final Key<Duration> RECONNECT_TIMEOUT_WAN = KEYS.duration(
                     "reconnect_timeout_wan", ZERO, "ReconnectTimeoutWAN")
             .scope(Scope.AGREE)
+            .nonPositive(NonPositive.UNCHANGED)
             .doc("Time until a failed WAN member is removed. 0 means 72h.");
     public static final Key<Duration> ADVERTISE_RECONNECT_TIMEOUT = KEYS.duration(
                     "advertise_reconnect_timeout", ZERO, "AdvertiseReconnectTimeout")
+            .nonPositive(NonPositive.UNCHANGED)
             .doc("The `reconnect_timeout` that other members apply to this client agent.");
     public static final Key<List<String>> SERF_LAN_ALLOWED_CIDRS = KEYS.strings(
                     "serf_lan_allowed_cidrs", List.of(), "SerfAllowedCIDRsLAN")

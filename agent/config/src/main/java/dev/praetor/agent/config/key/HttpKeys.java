@@ -63,11 +63,13 @@ public final class HttpKeys {
     public static final Key<Duration> DEFAULT_QUERY_TIME = KEYS.duration(
                     "default_query_time", QueryTimes.DEFAULT.defaultWait(), "DefaultQueryTime")
             .scope(Scope.AGREE)
-            .doc("Wait time of a blocking query without `wait`.");
+            .nonPositive(NonPositive.DEFAULT)
+            .doc("Wait time of a blocking query without `wait`. 0 selects the default.");
     public static final Key<Duration> MAX_QUERY_TIME = KEYS.duration(
                     "max_query_time", QueryTimes.DEFAULT.max(), "MaxQueryTime")
             .scope(Scope.AGREE)
-            .doc("Longest wait time of a blocking query.");
+            .nonPositive(NonPositive.DEFAULT)
+            .doc("Longest wait time of a blocking query. 0 selects the default.");
     public static final Key<Duration> DISCOVERY_MAX_STALE = RELOADABLE
             .duration("discovery_max_stale", ZERO, "DiscoveryMaxStale")
             .nonPositive(NonPositive.ZERO)

@@ -22,6 +22,7 @@ public final class LogKeys {
             .doc("Size at which the log file is rotated. 0 means no limit.");
     public static final Key<Duration> ROTATE_DURATION = KEYS.duration(
                     "log_rotate_duration", ZERO, "Logging.LogRotateDuration")
+            .nonPositive(NonPositive.ZERO)
             .doc("Age at which the log file is rotated. 0 means 24h.");
     public static final Key<Integer> ROTATE_MAX_FILES = KEYS.integer(
                     "log_rotate_max_files", 0, "Logging.LogRotateMaxFiles")
