@@ -53,7 +53,12 @@ final class AgentlessApiTest {
                 Ports.free(1).getFirst().toString(),
                 "-config-file",
                 configure(true).toString());
-        follower = server("follower", "-retry-join", leader.lanAddress(), "-hcl", "read_replica = true");
+        follower = server(
+                "follower",
+                "-retry-join",
+                leader.lanAddress(),
+                "-hcl",
+                "read_replica = true agentless { max_checks = 5 }");
     }
 
     private static TestAgent server(String name, String... extra) {
@@ -109,6 +114,16 @@ final class AgentlessApiTest {
     private static void assertLocal(HttpResponse<String> response) {
         body(200, response);
         assertThat(response.headers().firstValue("X-Praetor-Owner")).isEmpty();
+    }
+
+    @Test
+    void leaderWarnsThatANewServersValueDoesNotApply() {
+        Awaitility.await()
+                .untilAsserted(() -> assertThat(leader.log().lines())
+                        .filteredOn(line -> line.contains("files differ from the cluster's settings"))
+                        .singleElement()
+                        .asString()
+                        .contains("[WARN]", "settings=agentless.max_checks", "server=follower"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.praetor.model.settings;
 import dev.praetor.model.wire.GoStruct;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -47,6 +48,13 @@ public record SettingsFile(
     public @Nullable String proposal(String name) {
         String value = values().get(name);
         return OPT_OUT.equals(value) ? null : value;
+    }
+
+    /** Returns the sorted names of the settings for which this file proposes another value than the cluster's. */
+    public List<String> overriddenBy(Map<String, String> cluster) {
+        return values().keySet().stream()
+                .filter(name -> proposal(name) != null && !Objects.equals(proposal(name), cluster.get(name)))
+                .toList();
     }
 
     public long bytes() {

@@ -110,6 +110,7 @@ final class SettingsExchange {
                     boolean stored = Objects.equals(applied.result(), true);
                     if (stored) {
                         logChanges(update, source);
+                        logOverridden(update);
                     }
                     return stored;
                 });
@@ -126,6 +127,20 @@ final class SettingsExchange {
                     .addKeyValue("settings", String.join(", ", changed))
                     .addKeyValue("server", context.nodeNames().apply(source))
                     .log("Changed the cluster's settings");
+        }
+    }
+
+    /** An operator who changes a setting by replacing servers would otherwise assume that it applies. */
+    private void logOverridden(SettingsUpdate update) {
+        for (SettingsFile file : update.settings().files()) {
+            List<String> names = file.overriddenBy(update.settings().values());
+            if (!names.isEmpty() && !update.previous().files().contains(file)) {
+                LOG.atWarn()
+                        .addKeyValue("settings", String.join(", ", names))
+                        .addKeyValue("server", context.nodeNames().apply(file.server()))
+                        .log("A server's files differ from the cluster's settings, which still apply; to apply its"
+                                + " values, delete them and reload, then add them and reload again");
+            }
         }
     }
 

@@ -49,11 +49,10 @@ public final class ComparedSettings {
                 effective.put(key.name(), show(started, key));
             }
         }
-        SettingsFile file = new SettingsFile("", ClusterValues.of(own.settings()));
+        List<String> names = new SettingsFile("", ClusterValues.of(own.settings())).overriddenBy(cluster);
         Map<String, String> overridden = new TreeMap<>();
         for (Key<?> key : AllKeys.withScope(Scope.CLUSTER)) {
-            String proposal = file.proposal(key.name());
-            if (proposal != null && !proposal.equals(cluster.get(key.name()))) {
+            if (names.contains(key.name())) {
                 overridden.put(key.name(), show(own, key));
             }
         }
