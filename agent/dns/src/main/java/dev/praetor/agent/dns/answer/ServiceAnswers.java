@@ -9,6 +9,7 @@ import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.UnwritableException;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
@@ -118,14 +119,22 @@ public final class ServiceAnswers {
     }
 
     private Draft answer(
-            DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> instances, RandomGenerator random)
+            DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> found, RandomGenerator random)
             throws UnwritableException {
+        List<CheckServiceNode> instances = new ArrayList<>(found);
+        instances.removeIf(instance -> lacksAddress(instance, question));
         if (instances.isEmpty()) {
             return zone.nxdomain(question.name());
         }
         return question.type() == RecordTypes.SRV
                 ? targets(question, domain, ttl, instances)
                 : addresses(question, ttl, instances, random);
+    }
+
+    /** Version 0.4.0 stored cluster-owned instances without an address. Clients would connect to themselves. */
+    private static boolean lacksAddress(CheckServiceNode instance, DnsQuestion question) {
+        return Agentless.isNode(Objects.requireNonNull(instance.node()).node())
+                && Agentless.ADDRESS.equals(addressOf(instance, question.type(), textOf(question.name())));
     }
 
     private Draft addresses(DnsQuestion question, int ttl, List<CheckServiceNode> instances, RandomGenerator random)
