@@ -37,9 +37,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>There is one ledger per heap, so servers in the same JVM share it. It holds pools weakly and refunds those that
  * have been collected, so a stopped server needs no cleanup. Thread-safe and lock-free.
  */
-final class HeapLedger {
+public final class HeapLedger {
 
-    static final HeapLedger PROCESS = new HeapLedger(
+    public static final HeapLedger PROCESS = new HeapLedger(
             HeapShare.heap(), task -> Thread.ofVirtual().name("cache-trim").start(task));
 
     /** What a small agent needs besides the counted memory. Large heaps reserve a sixth. */
@@ -71,8 +71,12 @@ final class HeapLedger {
         }
     }
 
-    /** @param trimmer runs the caches' trim actions, on a thread that holds no locks */
-    HeapLedger(long heap, Executor trimmer) {
+    /**
+     * Creates a ledger. Use {@link #PROCESS}, except in a test that must not depend on the rest of the JVM.
+     *
+     * @param trimmer runs the caches' trim actions, on a thread that holds no locks
+     */
+    public HeapLedger(long heap, Executor trimmer) {
         this.heap = heap;
         this.usable = heap - Math.max(heap / 6, Math.min(heap / 2, MIN_RESERVE));
         this.trimmer = trimmer;

@@ -28,7 +28,7 @@ public final class HeapPool {
     private final HeapLedger.Account account;
     private final AtomicLong overdraft = new AtomicLong();
 
-    HeapPool(HeapLedger ledger, HeapShare share, long limit, Runnable trim) {
+    public HeapPool(HeapLedger ledger, HeapShare share, long limit, Runnable trim) {
         this.ledger = ledger;
         this.share = share;
         this.limit = limit;

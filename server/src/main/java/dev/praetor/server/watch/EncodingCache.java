@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.base.memory.HeapLedger;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import java.util.ArrayDeque;
@@ -16,8 +17,8 @@ final class EncodingCache {
     private final ArrayDeque<SharedEncodings.Encoded> queue = new ArrayDeque<>();
     private int outdatedCount;
 
-    EncodingCache(long capacity) {
-        this.memory = HeapPool.ofCache(HeapShare.ENCODED_RESULTS, capacity, this::trim);
+    EncodingCache(long capacity, HeapLedger heap) {
+        this.memory = new HeapPool(heap, HeapShare.ENCODED_RESULTS, capacity, this::trim);
     }
 
     long bytes() {

@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.base.memory.HeapLedger;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import java.util.ArrayDeque;
@@ -18,14 +19,14 @@ final class IdleViews {
     private static final int MAX_QUERY_LENGTH = 4096;
 
     /** Each view holds a result and an authorizer, which differs for each version of a policy. */
-    private final HeapPool memory =
-            HeapPool.ofCache(HeapShare.IDLE_VIEWS, HeapShare.IDLE_VIEWS.bytes(), () -> trim(null));
+    private final HeapPool memory;
 
     private final int capacity;
     private final ArrayDeque<View<?, ?>> queue = new ArrayDeque<>();
 
-    IdleViews(int capacity) {
+    IdleViews(int capacity, HeapLedger heap) {
         this.capacity = capacity;
+        this.memory = new HeapPool(heap, HeapShare.IDLE_VIEWS, HeapShare.IDLE_VIEWS.bytes(), () -> trim(null));
     }
 
     synchronized int size() {

@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import dev.praetor.base.memory.HeapLedger;
 import dev.praetor.base.reply.HandOff;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -84,6 +85,17 @@ public final class Watches implements CommitListener {
             Executor readExecutor,
             WatchSettings settings,
             RandomGenerator random) {
+        this(clock, timers, executor, readExecutor, settings, random, HeapLedger.PROCESS);
+    }
+
+    Watches(
+            Clock clock,
+            Timers timers,
+            Executor executor,
+            Executor readExecutor,
+            WatchSettings settings,
+            RandomGenerator random,
+            HeapLedger heap) {
         this.clock = clock;
         this.timers = timers;
         this.executor = executor;
@@ -91,8 +103,8 @@ public final class Watches implements CommitListener {
         this.settings = settings;
         this.random = random;
         this.applied = new AppliedIndex(() -> snapshot().index(), timers, executor);
-        this.idle = new IdleViews(settings.idleViews());
-        this.encodings = new EncodingCache(settings.encodedBytes());
+        this.idle = new IdleViews(settings.idleViews(), heap);
+        this.encodings = new EncodingCache(settings.encodedBytes(), heap);
     }
 
     /** Sets the Raft node that publishes to this engine. Must be called before the first read. */

@@ -2,6 +2,7 @@ package dev.praetor.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.memory.HeapLedger;
 import dev.praetor.build.SeedSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 
 class EncodingCacheTest {
 
-    private final EncodingCache cache = new EncodingCache(100);
+    private final EncodingCache cache = new EncodingCache(100, HeapLedger.PROCESS);
     private final AtomicInteger created = new AtomicInteger();
 
     private byte[] encode(SharedEncodings encodings, String form, int length) {

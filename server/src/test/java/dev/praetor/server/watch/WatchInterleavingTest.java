@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.memory.HeapLedger;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
@@ -142,7 +143,9 @@ class WatchInterleavingTest {
             super(null);
             state = initial;
             WatchSettings settings = new WatchSettings(WatchSettings.DEFAULT.queryTimes(), 1024, 4, SWEEP);
-            watches = new Watches(clock, timers, Runnable::run, Runnable::run, settings, new Random(1));
+            // The process's ledger changes with every run and garbage collection, so runs would not be repeatable.
+            HeapLedger heap = new HeapLedger(1L << 30, Runnable::run);
+            watches = new Watches(clock, timers, Runnable::run, Runnable::run, settings, new Random(1), heap);
             watches.attach(this);
         }
 
