@@ -76,9 +76,13 @@ final class AgentContext {
         return Objects.requireNonNull(current.get());
     }
 
-    /** Like {@link #current()}, but on a server, the settings that the cluster owns have the cluster's values. */
-    RuntimeConfig effective() {
-        return Objects.requireNonNullElseGet(inherited, this::current);
+    /**
+     * Like {@link #current()}, but the settings that the cluster owns have the cluster's values. Null on a client agent,
+     * and while a server starts.
+     */
+    @Nullable
+    RuntimeConfig inherited() {
+        return inherited;
     }
 
     void inherit(RuntimeConfig effective) {

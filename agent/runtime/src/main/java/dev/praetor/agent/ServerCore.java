@@ -86,7 +86,7 @@ record ServerCore(
         Enrollment enrollment = enrollmentEnabled
                 ? new ServerEnrollment(config, agent.tls, gossip.pools().lan(), agent.host.time(), agent.blocking)
                 : Enrollment.NONE;
-        LocalEnrollment enrolled = FirstStart.enrollment(agent::current);
+        LocalEnrollment enrolled = FirstStart.enrollment(config, agent::inherited);
         GatewayFederation federation = gossip.federation();
         ServerNetwork network = agent.host.environment().hasServerPorts()
                 ? new ServerNetwork(

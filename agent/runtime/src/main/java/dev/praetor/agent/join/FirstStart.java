@@ -9,6 +9,7 @@ import dev.praetor.server.endpoint.join.LocalEnrollment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +22,14 @@ public final class FirstStart {
 
     private FirstStart() {}
 
-    /** Returns the inputs of a server's leader tasks, or null if the server was set up manually. */
-    public static @Nullable LocalEnrollment enrollment(Supplier<RuntimeConfig> config) {
-        CredentialFiles files = CredentialFiles.of(config.get());
+    /**
+     * Returns the inputs of a server's leader tasks, or null if the server was set up manually.
+     *
+     * @param inherited the configuration with the cluster's settings, or null until they are known
+     */
+    public static @Nullable LocalEnrollment enrollment(
+            RuntimeConfig config, Supplier<@Nullable RuntimeConfig> inherited) {
+        CredentialFiles files = CredentialFiles.of(config);
         if (files == null) {
             return null;
         }
@@ -31,10 +37,14 @@ public final class FirstStart {
             return new LocalEnrollment(
                     files.hasSeed() ? files.readSeed() : null,
                     Files.exists(new MembershipFiles(files.directory()).dnsRequest()),
-                    stored -> config.get().settings().getOrDefault(EnrollmentKeys.CERT_TTL, stored));
+                    stored -> certTtl(inherited.get(), stored));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static Duration certTtl(@Nullable RuntimeConfig config, Duration stored) {
+        return config == null ? stored : config.settings().getOrDefault(EnrollmentKeys.CERT_TTL, stored);
     }
 
     /** Returns the settings as a JSON configuration file, or null if this agent has no cluster to create. */
