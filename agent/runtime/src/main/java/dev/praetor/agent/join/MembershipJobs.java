@@ -33,7 +33,6 @@ public final class MembershipJobs {
             return;
         }
         if (agent.config().get().node().server()) {
-
             run(new KeyRotationSnapshot(agent, gossip.pools().lan()), "failed to take a Raft snapshot", blocking);
         }
         MembershipRecorder started = new MembershipRecorder(agent, files, gossip);

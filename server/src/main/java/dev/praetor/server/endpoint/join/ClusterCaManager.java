@@ -15,22 +15,35 @@ import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.join.RotationTables;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the cluster CA, advances its rotations and updates its settings. */
-record ClusterCaManager(LocalEnrollment local, Clock clock) implements PollingTask.Planner {
+/** Creates the cluster CA, advances its rotations and updates its settings. Owned by the leader's executor. */
+final class ClusterCaManager implements PollingTask.Planner {
+
+    private final UnaryOperator<Duration> certTtl;
+    private final Clock clock;
+
+    /** Dropped once the CA exists, because it holds the management token and a key that a rotation may retire. */
+    private @Nullable ClusterSeed seed;
+
+    ClusterCaManager(LocalEnrollment local, Clock clock) {
+        this.certTtl = local.certTtl();
+        this.clock = clock;
+        this.seed = local.seed();
+    }
 
     @Override
     public @Nullable Command next(StateSnapshot state) {
         ClusterAuthority authority = JoinTables.authority(state);
         if (authority == null) {
-            ClusterSeed seed = local.seed();
             return seed == null ? null : importSeed(seed);
         }
+        seed = null;
         if (RotationTables.inProgress(state) && RotationTables.pending(state).isEmpty()) {
             return new Command(JoinStateModule.CA_ROTATION, CaRotationCommand.advance(RotationTables.step(state)));
         }
-        Duration configured = local.certTtl().apply(authority.certTtl());
+        Duration configured = certTtl.apply(authority.certTtl());
         return configured.equals(authority.certTtl())
                 ? null
                 : new Command(JoinStateModule.ENROLLMENT, EnrollmentCommand.configure(configured));
