@@ -51,6 +51,22 @@ public final class BoundedCache<K, V> {
     /** Adds or replaces an entry. One that exceeds the limit by itself stays until the next write. */
     public synchronized void put(K key, V value, long size) {
         makeRoom(key, size, _ -> true);
+        insert(key, value, size);
+    }
+
+    /**
+     * Adds or replaces an entry if {@link #makeRoom} succeeds. Calling that and then {@link #put} is not the same: the
+     * room can shrink in between, and {@code put} would then evict entries without asking.
+     */
+    public synchronized boolean putIfRoom(K key, V value, long size, Predicate<V> evict) {
+        boolean fits = makeRoom(key, size, evict);
+        if (fits) {
+            insert(key, value, size);
+        }
+        return fits;
+    }
+
+    private void insert(K key, V value, long size) {
         Sized<V> replaced = entries.put(key, new Sized<>(value, size));
         count(size - (replaced == null ? 0 : replaced.bytes()));
     }

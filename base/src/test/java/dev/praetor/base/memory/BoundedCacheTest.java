@@ -50,6 +50,27 @@ final class BoundedCacheTest {
     }
 
     @Test
+    void putIfRoomEvictsOnlyWhatItMayWhenTheHeapFillsMeanwhile() {
+        HeapPool data = HeapPool.of(HeapShare.LOCAL_STATE);
+        BoundedCache<String, String> shared = new BoundedCache<>(3, HeapShare.AGENT_CACHE, 100, () -> {});
+        shared.put("idle", "idle", 50);
+        shared.put("busy", "busy", 50);
+        try {
+            boolean stored = shared.putIfRoom("new", "new", 50, value -> {
+                data.set(HeapShare.heap());
+                return value.equals("idle");
+            });
+
+            assertThat(stored).isTrue();
+            assertThat(shared.values()).containsExactly("busy", "new");
+            assertThat(shared.putIfRoom("more", "more", 1, _ -> false)).isFalse();
+            assertThat(shared.values()).containsExactly("busy", "new");
+        } finally {
+            data.set(0);
+        }
+    }
+
+    @Test
     void sparesEntriesThatAreInUse() {
         put(30, "a", "b", "c");
         assertThat(cache.makeRoom("d", 40, "b"::equals)).isTrue();

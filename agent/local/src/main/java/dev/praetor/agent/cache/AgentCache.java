@@ -236,9 +236,8 @@ public final class AgentCache implements AutoCloseable {
 
     /** Adds or resizes a slot, evicting idle entries to make room. Returns whether it fits. */
     private boolean store(Slot<?> slot, long size, List<Entry<?>> evicted) {
-        boolean fits = entries.makeRoom(slot.key, size, oldest -> evictIfIdle(oldest, evicted));
+        boolean fits = entries.putIfRoom(slot.key, slot, size, oldest -> evictIfIdle(oldest, evicted));
         if (fits) {
-            entries.put(slot.key, slot, size);
             slot.present = true;
         }
         return fits;
