@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallMemory {
 
-    /** Requests with an estimate below this many bytes count only if they block. */
-    private static final int SMALL = 16 * 1024;
+    /**
+     * Requests with an estimate below this many bytes count only if they block. A heartbeat or check update must stay
+     * below it, and an output of the default maximum size is estimated at 16 KiB by itself.
+     */
+    private static final int SMALL = 32 * 1024;
 
     private final HeapPool budget;
 

@@ -3,6 +3,11 @@ package dev.praetor.server.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.model.agentless.CheckHeartbeat;
+import dev.praetor.model.agentless.CheckHeartbeatCodec;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.DecodeBudget;
+import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -32,11 +37,24 @@ class CallMemoryTest {
         assertThatThrownBy(() -> park(2_000, new PendingReply<>()))
                 .isInstanceOf(MemoryLimitException.class)
                 .hasMessageContainingAll("rate limit exceeded, try again later", "100000 bytes");
-        assertThatThrownBy(() -> memory.run(20_000, null, () -> Reply.of("large")))
+        assertThatThrownBy(() -> memory.run(40_000, null, () -> Reply.of("large")))
                 .isInstanceOf(MemoryLimitException.class);
 
         Reply<String> small = Reply.of("small");
         assertThat(memory.run(2_000, null, () -> small)).isSameAs(small);
+    }
+
+    @Test
+    void servesAHeartbeatWithAFullOutputAtTheLimit() {
+        park(100_000, new PendingReply<>());
+        CheckHeartbeat beat = new CheckHeartbeat("dc1", "service:web", "passing", "x".repeat(4096), new WriteRequest("token"));
+        MsgpackWriter out = new MsgpackWriter();
+        out.value(beat, CheckHeartbeatCodec.INSTANCE);
+        DecodeBudget decoded = DecodeBudget.forRequest();
+        CallBodies.decode(out.toByteArray(), CheckHeartbeatCodec.INSTANCE, decoded);
+
+        Reply<String> accepted = Reply.of("accepted");
+        assertThat(memory.run(decoded.spent(), null, () -> accepted)).isSameAs(accepted);
     }
 
     @Test
