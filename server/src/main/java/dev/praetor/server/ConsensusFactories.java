@@ -34,9 +34,9 @@ final class ConsensusFactories {
         Path directory = directory(settings);
         if (directory == null) {
             return (machine, listener) -> LocalConsensus.singleNode(
-                    ServerNode.member(settings), machine, listener, tools.clock(), tools.timers());
+                    member(settings), machine, listener, tools.clock(), tools.timers());
         }
-        Member self = ServerNode.member(settings);
+        Member self = member(settings);
         ServerLinks links = tools.links();
         RaftTransport transport = links == null ? null : links.raft();
         JRaftSettings raft = new JRaftSettings(
@@ -58,5 +58,10 @@ final class ConsensusFactories {
                 tools.timers(),
                 tools.logObserver().raft(),
                 fatal);
+    }
+
+    /** Returns this server as a Raft peer. */
+    private static Member member(ServerSettings settings) {
+        return new Member(settings.nodeId(), settings.serverAddress(), true);
     }
 }

@@ -6,7 +6,6 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Leadership;
-import dev.praetor.consensus.Member;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.protocol.Router;
@@ -23,40 +22,15 @@ import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.ca.CaTools;
 import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.cleanup.CleanupModule;
-import dev.praetor.server.clock.ClockModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.clustersettings.SettingsModule;
 import dev.praetor.server.dispatch.AclChanges;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.endpoint.Proposals;
-import dev.praetor.server.endpoint.acl.AclModule;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
-import dev.praetor.server.endpoint.ca.CaModule;
-import dev.praetor.server.endpoint.catalog.CatalogModule;
-import dev.praetor.server.endpoint.config.ConfigModule;
-import dev.praetor.server.endpoint.coordinate.CoordinateModule;
-import dev.praetor.server.endpoint.enroll.EnrollmentModule;
-import dev.praetor.server.endpoint.event.EventModule;
-import dev.praetor.server.endpoint.federation.FederationModule;
-import dev.praetor.server.endpoint.follow.FollowModule;
-import dev.praetor.server.endpoint.gateway.GatewayModule;
-import dev.praetor.server.endpoint.health.HealthModule;
-import dev.praetor.server.endpoint.history.HistoryModule;
-import dev.praetor.server.endpoint.intention.IntentionModule;
-import dev.praetor.server.endpoint.internal.InternalModule;
 import dev.praetor.server.endpoint.join.JoinModule;
-import dev.praetor.server.endpoint.keyring.KeyringModule;
-import dev.praetor.server.endpoint.kv.KvModule;
-import dev.praetor.server.endpoint.mesh.SidecarModule;
 import dev.praetor.server.endpoint.migration.MigrationEndpoints;
-import dev.praetor.server.endpoint.operator.OperatorModule;
 import dev.praetor.server.endpoint.peering.PeeringModule;
-import dev.praetor.server.endpoint.praetor.PraetorModule;
-import dev.praetor.server.endpoint.query.QueryModule;
-import dev.praetor.server.endpoint.removal.RemovalModule;
-import dev.praetor.server.endpoint.session.SessionModule;
-import dev.praetor.server.endpoint.status.StatusModule;
-import dev.praetor.server.endpoint.txn.TxnModule;
 import dev.praetor.server.events.PoolBroadcast;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.feature.FeatureSource;
@@ -77,7 +51,6 @@ import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.probe.ProbeModule;
-import dev.praetor.server.recovery.RecoveryModule;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.CallObserver;
 import dev.praetor.server.route.RpcCalls;
@@ -108,17 +81,7 @@ public final class ServerNode implements AutoCloseable {
     private final StoreQuota quota;
     private final FlapDamper damper;
     private final Watches watches;
-    private final SessionModule sessions;
-    private final HistoryModule history;
-    private final ProbeModule probes;
-    private final OperatorModule operator = new OperatorModule();
-    private final JoinModule join = new JoinModule();
-    private final SettingsModule clusterSettings = new SettingsModule();
-    private final CleanupModule cleanup = new CleanupModule();
-    private final BackupModule backups = new BackupModule();
-    private final PeeringModule peering = new PeeringModule();
-    private final MigrationEndpoints migrationEndpoints = new MigrationEndpoints();
-    private final AgentlessModule agentless = new AgentlessModule();
+    private final ServerModules builtIn;
     private final RequestRouting routing;
     private final Registrations registrations;
     private final Router router;
@@ -143,11 +106,9 @@ public final class ServerNode implements AutoCloseable {
                 tools.readExecutor(),
                 settings.watches(),
                 tools.random());
-        sessions = new SessionModule(tools.clock(), tools.timers());
-        history = new HistoryModule(settings, tools);
+        builtIn = new ServerModules(settings, tools);
         Relay relay = release.relay();
-        probes = new ProbeModule(agentless, tools.clock(), tools.timers());
-        List<ServerModule> modules = new ArrayList<>(modules(settings, tools, relay != null));
+        List<ServerModule> modules = new ArrayList<>(builtIn.list(relay != null));
         if (relay != null) {
             modules.add(relay);
         }
@@ -165,7 +126,7 @@ public final class ServerNode implements AutoCloseable {
         listeners.add("raft_metrics", new CommitMetrics(tools.logObserver()));
         StateMachine machine = new StateMachine(FIRST_INDEX_OFFSET, failure -> Tasks.failed("fsm_apply", failure));
         Consensus raft =
-                history.startStamping(() -> factory.start(machine, listeners), settings.nodeName(), tools.clock());
+                builtIn.history.startStamping(() -> factory.start(machine, listeners), settings.nodeName(), tools.clock());
         NodeNames nodeNames = new NodeNames(raft, tools.pools().lan(), settings.nodeId(), settings.nodeName());
         FeatureGate gate = new FeatureGate(
                 settings.nodeId(),
@@ -218,7 +179,7 @@ public final class ServerNode implements AutoCloseable {
                 nodeNames,
                 meshCa,
                 quota,
-                () -> agentless.isNameReserved(raft.snapshot()));
+                () -> builtIn.agentless.isNameReserved(raft.snapshot()));
         LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames, phase::runsTasks);
         leaderTasks.add("flap_damping", _ -> damper.leaderTask());
         registrations = new Registrations(leaderTasks);
@@ -246,55 +207,6 @@ public final class ServerNode implements AutoCloseable {
 
     private static FeatureSource peerFeatures(@Nullable ServerLinks links) {
         return links == null ? FeatureSource.NO_PEERS : new RpcFeatureSource(links.calls(), links.servers()::server);
-    }
-
-    /** Lists the features of a server. Their leader tasks start in this order. */
-    private List<ServerModule> modules(ServerSettings settings, ServerTools tools, boolean migrating) {
-        GatewayModule gateways = new GatewayModule();
-        return List.of(
-                clusterSettings,
-                new ClockModule(tools.expiry()),
-                new EventModule(),
-                new SnapshotModule(),
-                new AclModule(),
-                new ConfigModule(gateways::statusWritten),
-                new RemovalModule(),
-                new KvModule(sessions.lockDelays()),
-                sessions,
-                operator,
-                cleanup,
-                new MembershipModule(cleanup),
-                new ReplicationModule(),
-                backups,
-                new CaModule(),
-                new CatalogModule(),
-                agentless,
-                probes,
-                new CoordinateModule(),
-                new EnrollmentModule(),
-                new FeatureModule(),
-                new FederationModule(),
-                new FollowModule(history.journal()),
-                new HealthModule(),
-                history,
-                new IntentionModule(),
-                new InternalModule(),
-                join,
-                new KeyringModule(),
-                migrationEndpoints,
-                peering,
-                new PraetorModule(
-                        tools.clock(),
-                        tools.timers(),
-                        ConsensusFactories.directory(settings),
-                        agentless,
-                        probes::serverOf),
-                new QueryModule(),
-                new RecoveryModule(ConsensusFactories.directory(settings), backups, clusterSettings, migrating),
-                new SidecarModule(),
-                gateways,
-                new StatusModule(),
-                new TxnModule(sessions.lockDelays()));
     }
 
     /**
@@ -401,11 +313,11 @@ public final class ServerNode implements AutoCloseable {
     }
 
     public BackupModule backups() {
-        return backups;
+        return builtIn.backups;
     }
 
     public SettingsModule clusterSettings() {
-        return clusterSettings;
+        return builtIn.clusterSettings;
     }
 
     /** Returns the handler for snapshot connections on the server port. */
@@ -444,31 +356,31 @@ public final class ServerNode implements AutoCloseable {
     }
 
     public JournalService history() {
-        return history.journalService();
+        return builtIn.history.journalService();
     }
 
     public AgentlessModule agentless() {
-        return agentless;
+        return builtIn.agentless;
     }
 
     public ProbeModule probes() {
-        return probes;
+        return builtIn.probes;
     }
 
     public PeeringModule peering() {
-        return peering;
+        return builtIn.peering;
     }
 
     public MigrationEndpoints migrationEndpoints() {
-        return migrationEndpoints;
+        return builtIn.migrationEndpoints;
     }
 
     public JoinModule join() {
-        return join;
+        return builtIn.join;
     }
 
     public CleanupModule cleanup() {
-        return cleanup;
+        return builtIn.cleanup;
     }
 
     /** Returns the mesh CA. */
@@ -478,7 +390,7 @@ public final class ServerNode implements AutoCloseable {
 
     /** Returns the health of the servers, for metrics. */
     public AutopilotOverview serverHealth() {
-        return operator.autopilot().overview();
+        return builtIn.operator.autopilot().overview();
     }
 
     /** Returns a node's tagged addresses from the catalog, such as {@code wan}. Empty if it has none. */
@@ -490,22 +402,17 @@ public final class ServerNode implements AutoCloseable {
 
     /** Registers a listener that receives server health every few seconds and on changes. It must not block. */
     public void onServerHealth(Consumer<AutopilotOverview> listener) {
-        operator.autopilot().onPoll(listener);
+        builtIn.operator.autopilot().onPoll(listener);
     }
 
     /** Returns the number of session TTLs this server is tracking, or 0 if it is not the leader. */
     public int expiringSessions() {
-        return sessions.expiringSessions();
+        return builtIn.sessions.expiringSessions();
     }
 
     /** Returns the number of checks that flap damping holds critical, or 0 if this server is not the leader. */
     public long flappingChecks() {
         return damper.heldChecks();
-    }
-
-    /** Returns this server as a Raft peer. */
-    static Member member(ServerSettings settings) {
-        return new Member(settings.nodeId(), settings.serverAddress(), true);
     }
 
     /** Stops the server and blocks until its files are closed. Idempotent. */

@@ -11,7 +11,6 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.Output;
-import dev.praetor.check.Probe;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
@@ -19,8 +18,6 @@ import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.agentless.CheckHeartbeat;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.HealthCheckBuilder;
-import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
@@ -168,15 +165,7 @@ public final class CheckTracker implements LeaderTask {
             untrack(Agentless.NODE, id);
             return null;
         }
-        Probe probe = type.probe();
-        return put(
-                row,
-                new TrackedCheck.Rules(
-                        stored.version(),
-                        probe.ttl(),
-                        StoredChecks.hasLease(probe),
-                        probe.deregisterCriticalServiceAfter(),
-                        probe.outputMaxSize()));
+        return put(row, TrackedCheck.Rules.of(stored.version(), type.probe()));
     }
 
     private TrackedCheck put(HealthCheck row, TrackedCheck.Rules rules) {
@@ -336,13 +325,7 @@ public final class CheckTracker implements LeaderTask {
     /** Returns a row with the latest output, which may not have been written. */
     public synchronized HealthCheck withLatestOutput(HealthCheck row) {
         TrackedCheck check = find(row.node(), row.checkId());
-        if (check == null
-                || !check.status().equals(row.status())
-                || check.output().equals(row.output())
-                || ServicePolicy.isHeld(row)) {
-            return row;
-        }
-        return HealthCheckBuilder.from(row).output(check.output()).build();
+        return check == null ? row : check.withLatestOutput(row);
     }
 
     /** Returns the time until a check's lease ends, or null if it is not running. */

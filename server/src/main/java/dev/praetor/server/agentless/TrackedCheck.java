@@ -1,8 +1,11 @@
 package dev.praetor.server.agentless;
 
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.Probe;
+import dev.praetor.check.StoredChecks;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.ServicePolicy;
 import java.time.Duration;
 
@@ -32,7 +35,12 @@ final class TrackedCheck {
      * @param deregisterAfter zero for the default lease
      * @param outputMaxSize zero for the server's limit
      */
-    record Rules(long version, Duration ttl, boolean leased, Duration deregisterAfter, int outputMaxSize) {}
+    record Rules(long version, Duration ttl, boolean leased, Duration deregisterAfter, int outputMaxSize) {
+
+        static Rules of(long version, Probe probe) {
+            return new Rules(version, probe.ttl(), StoredChecks.hasLease(probe), probe.deregisterCriticalServiceAfter(), probe.outputMaxSize());
+        }
+    }
 
     final String node;
     final String id;
@@ -69,6 +77,14 @@ final class TrackedCheck {
 
     String output() {
         return output.text();
+    }
+
+    /** Returns the row with the latest output, unless the row shows another status or a hold. */
+    HealthCheck withLatestOutput(HealthCheck row) {
+        if (!status.equals(row.status()) || output().equals(row.output()) || ServicePolicy.isHeld(row)) {
+            return row;
+        }
+        return HealthCheckBuilder.from(row).output(output()).build();
     }
 
     /** Returns the output's memory when the check is no longer tracked. */

@@ -1,8 +1,6 @@
 package dev.praetor.server.journal;
 
-import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.StepDetector;
 import dev.praetor.consensus.CommitListener;
@@ -18,8 +16,6 @@ import dev.praetor.state.modules.StateModules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +43,7 @@ public final class Journal implements CommitListener {
     private final Clock clock;
     private final StepDetector clockSteps;
     private final Exclusions exclusions;
-    private final Set<Runnable> followers = ConcurrentHashMap.newKeySet();
+    private final Followers followers = new Followers();
 
     private JournalWriter writer;
 
@@ -219,7 +215,7 @@ public final class Journal implements CommitListener {
         if (needsMaintenance) {
             requestMaintenance();
         }
-        notifyFollowers();
+        followers.notifyEach();
     }
 
     /** Between two writes, a clock can be set back by less than their distance, which their stamps do not show. */
@@ -293,19 +289,13 @@ public final class Journal implements CommitListener {
             fallBack(state.index(), failure);
         }
         requestMaintenance();
-        notifyFollowers();
+        followers.notifyEach();
     }
 
     private void requestMaintenance() {
         Runnable request = onMaintenanceNeeded;
         if (request != null) {
             request.run();
-        }
-    }
-
-    private void notifyFollowers() {
-        if (!followers.isEmpty()) {
-            followers.forEach(follower -> Tasks.run("history_follower", follower));
         }
     }
 
@@ -342,39 +332,12 @@ public final class Journal implements CommitListener {
      * @return stops the calls
      */
     public Runnable follow(Runnable listener) {
-        followers.add(listener);
-        return () -> followers.remove(listener);
+        return followers.add(listener);
     }
 
     /** Completes once a condition on the journal holds, usually on the apply thread. Cancelable. */
     public Reply<Boolean> when(BooleanSupplier condition) {
-        if (condition.getAsBoolean()) {
-            return Reply.of(true);
-        }
-        return new Waiter(condition).start();
-    }
-
-    private final class Waiter implements Runnable {
-        private final BooleanSupplier condition;
-        private final PendingReply<Boolean> reply = new PendingReply<>(() -> followers.remove(this));
-
-        Waiter(BooleanSupplier condition) {
-            this.condition = condition;
-        }
-
-        Reply<Boolean> start() {
-            followers.add(this);
-            run();
-            return reply;
-        }
-
-        @Override
-        public void run() {
-            if (condition.getAsBoolean()) {
-                followers.remove(this);
-                reply.succeed(true);
-            }
-        }
+        return followers.when(condition);
     }
 
     /**

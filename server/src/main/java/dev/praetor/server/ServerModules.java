@@ -1,0 +1,116 @@
+package dev.praetor.server;
+
+import dev.praetor.server.backup.BackupModule;
+import dev.praetor.server.cleanup.CleanupModule;
+import dev.praetor.server.clock.ClockModule;
+import dev.praetor.server.clustersettings.SettingsModule;
+import dev.praetor.server.endpoint.acl.AclModule;
+import dev.praetor.server.endpoint.agentless.AgentlessModule;
+import dev.praetor.server.endpoint.ca.CaModule;
+import dev.praetor.server.endpoint.catalog.CatalogModule;
+import dev.praetor.server.endpoint.config.ConfigModule;
+import dev.praetor.server.endpoint.coordinate.CoordinateModule;
+import dev.praetor.server.endpoint.enroll.EnrollmentModule;
+import dev.praetor.server.endpoint.event.EventModule;
+import dev.praetor.server.endpoint.federation.FederationModule;
+import dev.praetor.server.endpoint.follow.FollowModule;
+import dev.praetor.server.endpoint.gateway.GatewayModule;
+import dev.praetor.server.endpoint.health.HealthModule;
+import dev.praetor.server.endpoint.history.HistoryModule;
+import dev.praetor.server.endpoint.intention.IntentionModule;
+import dev.praetor.server.endpoint.internal.InternalModule;
+import dev.praetor.server.endpoint.join.JoinModule;
+import dev.praetor.server.endpoint.keyring.KeyringModule;
+import dev.praetor.server.endpoint.kv.KvModule;
+import dev.praetor.server.endpoint.mesh.SidecarModule;
+import dev.praetor.server.endpoint.migration.MigrationEndpoints;
+import dev.praetor.server.endpoint.operator.OperatorModule;
+import dev.praetor.server.endpoint.peering.PeeringModule;
+import dev.praetor.server.endpoint.praetor.PraetorModule;
+import dev.praetor.server.endpoint.query.QueryModule;
+import dev.praetor.server.endpoint.removal.RemovalModule;
+import dev.praetor.server.endpoint.session.SessionModule;
+import dev.praetor.server.endpoint.status.StatusModule;
+import dev.praetor.server.endpoint.txn.TxnModule;
+import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.probe.ProbeModule;
+import dev.praetor.server.recovery.RecoveryModule;
+import dev.praetor.server.settings.ServerSettings;
+import java.util.List;
+
+/** The features of a server. Those that {@link ServerNode} or another module uses are fields. */
+final class ServerModules {
+
+    final SessionModule sessions;
+    final HistoryModule history;
+    final ProbeModule probes;
+    final OperatorModule operator = new OperatorModule();
+    final JoinModule join = new JoinModule();
+    final SettingsModule clusterSettings = new SettingsModule();
+    final CleanupModule cleanup = new CleanupModule();
+    final BackupModule backups = new BackupModule();
+    final PeeringModule peering = new PeeringModule();
+    final MigrationEndpoints migrationEndpoints = new MigrationEndpoints();
+    final AgentlessModule agentless = new AgentlessModule();
+
+    private final ServerSettings settings;
+    private final ServerTools tools;
+
+    ServerModules(ServerSettings settings, ServerTools tools) {
+        this.settings = settings;
+        this.tools = tools;
+        sessions = new SessionModule(tools.clock(), tools.timers());
+        history = new HistoryModule(settings, tools);
+        probes = new ProbeModule(agentless, tools.clock(), tools.timers());
+    }
+
+    /** Lists all modules, in the order in which their leader tasks start. Call once. */
+    List<ServerModule> list(boolean migrating) {
+        GatewayModule gateways = new GatewayModule();
+        return List.of(
+                clusterSettings,
+                new ClockModule(tools.expiry()),
+                new EventModule(),
+                new SnapshotModule(),
+                new AclModule(),
+                new ConfigModule(gateways::statusWritten),
+                new RemovalModule(),
+                new KvModule(sessions.lockDelays()),
+                sessions,
+                operator,
+                cleanup,
+                new MembershipModule(cleanup),
+                new ReplicationModule(),
+                backups,
+                new CaModule(),
+                new CatalogModule(),
+                agentless,
+                probes,
+                new CoordinateModule(),
+                new EnrollmentModule(),
+                new FeatureModule(),
+                new FederationModule(),
+                new FollowModule(history.journal()),
+                new HealthModule(),
+                history,
+                new IntentionModule(),
+                new InternalModule(),
+                join,
+                new KeyringModule(),
+                migrationEndpoints,
+                peering,
+                new PraetorModule(
+                        tools.clock(),
+                        tools.timers(),
+                        ConsensusFactories.directory(settings),
+                        agentless,
+                        probes::serverOf),
+                new QueryModule(),
+                new RecoveryModule(ConsensusFactories.directory(settings), backups, clusterSettings, migrating),
+                new SidecarModule(),
+                gateways,
+                new StatusModule(),
+                new TxnModule(sessions.lockDelays()));
+    }
+}
