@@ -41,9 +41,14 @@ public final class EnrolledCluster implements AutoCloseable {
 
     /** Enrolls and starts another agent. */
     public void join(String node, boolean server, String settings) throws IOException {
+        enroll(node, server, settings);
+        start(node);
+    }
+
+    /** Enrolls another agent without starting it. */
+    public void enroll(String node, boolean server, String settings) throws IOException {
         String config = configure(node, settings);
         await().untilAsserted(() -> run("join", config, run("join-token", "create", "-server=" + server)));
-        start(node);
     }
 
     private String configure(String node, String settings) throws IOException {
