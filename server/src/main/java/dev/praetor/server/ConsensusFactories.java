@@ -33,8 +33,8 @@ final class ConsensusFactories {
     static ConsensusFactory of(ServerSettings settings, ServerTools tools, FatalErrorHandler fatal) {
         Path directory = directory(settings);
         if (directory == null) {
-            return (machine, listener) -> LocalConsensus.singleNode(
-                    member(settings), machine, listener, tools.clock(), tools.timers());
+            return (machine, listener) ->
+                    LocalConsensus.singleNode(member(settings), machine, listener, tools.clock(), tools.timers());
         }
         Member self = member(settings);
         ServerLinks links = tools.links();

@@ -125,8 +125,8 @@ public final class ServerNode implements AutoCloseable {
         listeners.add("acl_changes", (_, changes) -> aclChanges.committed(changes), _ -> aclChanges.replaced());
         listeners.add("raft_metrics", new CommitMetrics(tools.logObserver()));
         StateMachine machine = new StateMachine(FIRST_INDEX_OFFSET, failure -> Tasks.failed("fsm_apply", failure));
-        Consensus raft =
-                builtIn.history.startStamping(() -> factory.start(machine, listeners), settings.nodeName(), tools.clock());
+        Consensus raft = builtIn.history.startStamping(
+                () -> factory.start(machine, listeners), settings.nodeName(), tools.clock());
         NodeNames nodeNames = new NodeNames(raft, tools.pools().lan(), settings.nodeId(), settings.nodeName());
         FeatureGate gate = new FeatureGate(
                 settings.nodeId(),

@@ -13,8 +13,8 @@ final class EnrollmentModule {
 
     /** Returns the checks for {@code doctor}. */
     static FeatureChecks install(AgentContext agent) {
-        EnrolledAgent enrolled = new EnrolledAgent(
-                agent::current, agent.router, agent::consensus, agent.tls, agent.tokens, agent.clock);
+        EnrolledAgent enrolled =
+                new EnrolledAgent(agent::current, agent.router, agent::consensus, agent.tls, agent.tokens, agent.clock);
         agent.lifecycle.onStop(Stop.JOBS, enrolled.start(agent.blocking));
         MembershipJobs membership = new MembershipJobs(enrolled);
         agent.lifecycle.onStart(Start.JOIN, () -> membership.start(agent.gossip.created(), agent.blocking));

@@ -31,8 +31,9 @@ final class CertificateLifetimeTest {
             cluster.join("s2", true, "enrollment { cert_ttl = \"3h\" }");
 
             await().atMost(Duration.ofMinutes(2))
-                    .untilAsserted(() ->
-                            assertThat(newCertificateLifetime(cluster).toHours()).isEqualTo(3));
+                    .untilAsserted(
+                            () -> assertThat(newCertificateLifetime(cluster).toHours())
+                                    .isEqualTo(3));
         }
     }
 
@@ -43,7 +44,8 @@ final class CertificateLifetimeTest {
             X509Certificate certificate =
                     (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem);
             return Duration.between(
-                    certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant());
+                    certificate.getNotBefore().toInstant(),
+                    certificate.getNotAfter().toInstant());
         }
     }
 }

@@ -38,7 +38,12 @@ final class TrackedCheck {
     record Rules(long version, Duration ttl, boolean leased, Duration deregisterAfter, int outputMaxSize) {
 
         static Rules of(long version, Probe probe) {
-            return new Rules(version, probe.ttl(), StoredChecks.hasLease(probe), probe.deregisterCriticalServiceAfter(), probe.outputMaxSize());
+            return new Rules(
+                    version,
+                    probe.ttl(),
+                    StoredChecks.hasLease(probe),
+                    probe.deregisterCriticalServiceAfter(),
+                    probe.outputMaxSize());
         }
     }
 

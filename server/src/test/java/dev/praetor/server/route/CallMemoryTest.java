@@ -3,16 +3,16 @@ package dev.praetor.server.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.model.agentless.CheckHeartbeat;
-import dev.praetor.model.agentless.CheckHeartbeatCodec;
-import dev.praetor.model.request.WriteRequest;
-import dev.praetor.model.wire.DecodeBudget;
-import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.agentless.CheckHeartbeat;
+import dev.praetor.model.agentless.CheckHeartbeatCodec;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.DecodeBudget;
+import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.RpcException;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,8 @@ class CallMemoryTest {
     @Test
     void servesAHeartbeatWithAFullOutputAtTheLimit() {
         park(100_000, new PendingReply<>());
-        CheckHeartbeat beat = new CheckHeartbeat("dc1", "service:web", "passing", "x".repeat(4096), new WriteRequest("token"));
+        CheckHeartbeat beat =
+                new CheckHeartbeat("dc1", "service:web", "passing", "x".repeat(4096), new WriteRequest("token"));
         MsgpackWriter out = new MsgpackWriter();
         out.value(beat, CheckHeartbeatCodec.INSTANCE);
         DecodeBudget decoded = DecodeBudget.forRequest();
