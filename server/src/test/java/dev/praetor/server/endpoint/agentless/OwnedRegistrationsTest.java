@@ -472,8 +472,8 @@ class OwnedRegistrationsTest {
     void quotaCountsTheCopiesOfADefinition() {
         register("web", TTL);
         long before = state().heapBytes();
-        register("web", "{'TTL':'10s','Body':'" + "x".repeat(100_000) + "'}");
-        assertThat(state().heapBytes() - before).isBetween(290_000L, 310_000L);
+        register("web", "{'TTL':'10s','Body':'" + "x".repeat(60_000) + "'}");
+        assertThat(state().heapBytes() - before).isBetween(170_000L, 190_000L);
         send(AgentlessMethods.DEREGISTER, "{'ServiceID':'web'}").value();
         assertThat(state().heapBytes()).isBetween(before - 10_000, before + 10_000);
     }
