@@ -7,6 +7,7 @@ import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.agent.config.key.Scope;
+import dev.praetor.agent.config.key.TlsKeys;
 import dev.praetor.base.Digests;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.SettingsReport;
@@ -91,6 +92,16 @@ public final class ComparedSettings {
         if (key.equals(MeshKeys.DEFAULT_INTENTION_POLICY)
                 && settings.get(MeshKeys.DEFAULT_INTENTION_POLICY).isEmpty()) {
             return settings.get(AclKeys.ENABLED) ? settings.get(AclKeys.DEFAULT_POLICY) : "allow";
+        }
+        TlsConfig.Listener rpc = config.tls().internalRpc();
+        if (key.equals(TlsKeys.INTERNAL_RPC.verifyIncoming)) {
+            return rpc.verifyIncoming();
+        }
+        if (key.equals(TlsKeys.INTERNAL_RPC.verifyOutgoing)) {
+            return rpc.verifyOutgoing();
+        }
+        if (key.equals(TlsKeys.INTERNAL_RPC.verifyServerHostname)) {
+            return rpc.verifyServerHostname();
         }
         return settings.get(key);
     }

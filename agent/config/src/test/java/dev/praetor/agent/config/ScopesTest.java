@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.agent.config.key.AllKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.Key;
-import dev.praetor.agent.config.key.Kind;
 import dev.praetor.agent.config.key.Scope;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.model.settings.SettingsFile;
@@ -101,13 +100,24 @@ class ScopesTest {
             case MAP -> Map.of("a", "b");
             default -> throw new AssertionError("ComparedSettings has no test for the kind of " + key);
         };
-        RuntimeConfig changed = key.kind() == Kind.STRING
-                        && List.of("datacenter", "primary_datacenter", "domain").contains(key.name())
-                ? ConfigFixture.dev(key + " = \"other\"")
-                : base.withSettings(base.settings().with(key, other));
+        RuntimeConfig changed = switch (key.name()) {
+            case "datacenter", "primary_datacenter", "domain" -> ConfigFixture.dev(key + " = \"other\"");
+            case String name when name.startsWith("tls.") -> tls("internal_rpc", name.split("\\.", 3)[2]);
+            default -> base.withSettings(base.settings().with(key, other));
+        };
 
         assertThat(ComparedSettings.of(changed).get(key.name()))
                 .isNotEqualTo(ComparedSettings.of(base).get(key.name()));
+    }
+
+    private static RuntimeConfig tls(String block, String flag) throws ConfigException {
+        return ConfigFixture.dev("tls { " + block + " { " + flag + " = true } }");
+    }
+
+    @Test
+    void inheritingFromTlsDefaultsIsNoDifference() throws ConfigException {
+        assertThat(ComparedSettings.of(tls("defaults", "verify_incoming")))
+                .isEqualTo(ComparedSettings.of(tls("internal_rpc", "verify_incoming")));
     }
 
     @Test

@@ -17,6 +17,13 @@ public final class TlsKeys {
     public static final Listener HTTPS = new Listener(RELOADABLE, "tls.https.");
     public static final Listener GRPC = new Listener(RELOADABLE, "tls.grpc.");
 
+    static {
+        // One server that accepts unauthenticated peers exposes the whole cluster.
+        INTERNAL_RPC.verifyIncoming.scope(Scope.AGREE);
+        INTERNAL_RPC.verifyOutgoing.scope(Scope.AGREE);
+        INTERNAL_RPC.verifyServerHostname.scope(Scope.AGREE);
+    }
+
     /** The settings of one block in {@code tls}. */
     public static final class Listener {
 

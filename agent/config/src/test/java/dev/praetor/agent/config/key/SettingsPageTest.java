@@ -55,7 +55,7 @@ class SettingsPageTest {
 
     private static String row(Key<?> key) {
         return cells(
-                code(key.name().replaceFirst("^tls\\.\\w+", "tls.*")),
+                code(key.scope() == Scope.LOCAL ? key.name().replaceFirst("^tls\\.\\w+", "tls.*") : key.name()),
                 type(key.kind()),
                 defaults(key),
                 key.reloadable() ? "yes" : "",
