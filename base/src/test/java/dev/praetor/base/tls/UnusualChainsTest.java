@@ -235,12 +235,14 @@ final class UnusualChainsTest {
                         .createServerSocket(0, 1, GoAddress.of("127.0.0.1"));
                 Socket plain = new Socket(listener.getInetAddress(), listener.getLocalPort());
                 Socket accepted = listener.accept()) {
-            Thread.ofVirtual().start(((SSLSocket) accepted)::getSession);
+            Thread handshake = Thread.ofVirtual().start(((SSLSocket) accepted)::getSession);
             SharedTls tls = SharedTls.trusting(server.chain(), SystemCas.of(Map.of()));
             assertThat(((SSLSocket) tls.secure(plain, "127.0.0.1", false))
                             .getSession()
                             .getPeerCertificates())
                     .containsExactly(server.chain().getFirst());
+            // Closing drains the input, and blocks forever if the handshake reads the same bytes first.
+            handshake.join();
         }
     }
 }

@@ -153,9 +153,9 @@ class RpcRateLimiterTest {
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.name();
             boolean exempt = name.matches(
-                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|ServerStatus|Doctor|Recover.*|.*Journal.*|.*Probes)");
+                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|Server(Status|Settings)|Doctor|Recover.*|.*Journal.*|.*Probes)");
             boolean writes = name.matches(
-                            "Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|Migration(Run|Back)|Rollback|EraseHistory|SetExpiringKey)")
+                            "Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|OfferSettings|Migration(Run|Back)|Rollback|EraseHistory|SetExpiringKey)")
                     || !name.equals("Join.Renew")
                             && name.matches(
                                     ".*(Apply|ApplyBatch|VIPs|Sign|SignIntermediate|Set|Delete|Clone|BootstrapTokens|Login|Logout|egister|Remove|RemovalDone|Update|Fire|Renew|InitialConfiguration)");
