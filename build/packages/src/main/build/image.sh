@@ -22,7 +22,7 @@ system=$work/system program=$work/program
 rm -rf "$work"
 mkdir -p "$system/usr/lib/praetor" "$program/usr/lib/praetor" "$program/usr/bin" "$program/usr/local/bin" "$work/image/blobs/sha256"
 if ! "$here/image-system.sh" "$system" "$architecture" ||
-    ! "$here/debian-files.sh" "$architecture" "$work/jdk" openjdk-25-jdk-headless; then
+    ! "$here/debian-files.sh" "$architecture" "$work/jdk" openjdk-25-jdk-headless openjdk-25-jre-headless; then
     echo "packages: skipping the $architecture image: could not download its Debian packages"
     rm -rf "$work"
     exit
@@ -30,7 +30,7 @@ fi
 
 runtime=$system/usr/lib/praetor/runtime
 "$here/runtime.sh" "$jdk" "$work/jdk/usr/lib/jvm/java-25-openjdk-$architecture/jmods" "$runtime"
-cp "$work"/jdk/var/lib/dpkg/status.d/* "$system/var/lib/dpkg/status.d"
+(cd "$work/jdk" && cp --parents var/lib/dpkg/status.d/openjdk-25-jre-headless usr/share/doc/openjdk-25-jre-headless/copyright "$system")
 
 # copy DIRECTORY FILE...: copies files from the bundle, keeping their relative paths.
 copy() {
