@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +53,9 @@ final class RestartHeapTest {
         awaitAll(replica, "c");
         restoreOwnSnapshot(leader);
         awaitSnapshotAfter(replica, 0);
+        // The index is reported just before the snapshot is renamed, and without it the replica would restart empty.
+        Path saved = directory.resolve("s1/consensus/snapshots/snapshot_" + snapshotIndex(replica));
+        await().until(() -> Files.isDirectory(saved));
         replica.kill();
 
         // Each restore takes a Raft snapshot, which truncates the log up to the previous one.
