@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The time by which to delete data. The wall clock may deny access at once, because correcting it restores the access. A
- * deletion cannot be undone, so this clock lags while the wall clock is in doubt: after it was set forward, and while it
- * is ahead of the other servers. It is never ahead of the wall clock. Thread-safe.
+ * The time by which to delete data. A deletion cannot be undone, so this clock lags behind the wall clock while that is
+ * in doubt: for an hour after it was set forward, and while it is ahead of the other servers. It is never ahead of the
+ * wall clock. The package {@code dev.praetor.server.clock} has the design note. Thread-safe.
  */
 public final class ExpiryClock {
 
@@ -18,10 +18,15 @@ public final class ExpiryClock {
     private final Instant started;
     private final long startedNanos;
 
-    /** The sum of the steps on probation, in milliseconds. */
+    /**
+     * The sum of the steps on probation, in milliseconds. Backward steps are negative, so a correction cancels the step
+     * that it undoes.
+     */
     private long stepped;
 
+    /** The monotonic time at which the current probation began. */
     private long steppedNanos;
+
     private long leadMillis;
 
     public ExpiryClock(Clock clock) {
@@ -37,7 +42,8 @@ public final class ExpiryClock {
         if (clock.nanoTime() - steppedNanos >= PROBATION.toNanos()) {
             stepped = 0;
         }
-        // Frequent small corrections must not extend a probation forever.
+        // Only a step that outweighs the earlier ones restarts the probation. Otherwise frequent small corrections
+        // would extend it forever.
         if (Math.abs(step) > Math.abs(stepped)) {
             steppedNanos = clock.nanoTime();
         }
@@ -57,7 +63,10 @@ public final class ExpiryClock {
         leadMillis = millis;
     }
 
-    /** Returns a time that has passed, unless the wall clock was already ahead at the start and no server disagrees. */
+    /**
+     * Returns the wall time minus the amount that is in doubt. It can still be too far ahead if the wall clock was
+     * already wrong at startup and no other server disagrees; {@link #confirmedNow} also guards against that.
+     */
     public synchronized Instant now() {
         observe();
         long doubt = Math.max(0, Math.max(stepped, leadMillis));
@@ -65,15 +74,20 @@ public final class ExpiryClock {
     }
 
     /**
-     * Returns {@link #now}, or the epoch while the time at the start is on probation.
+     * Like {@link #now}, but also distrusts the time at startup. During the process's first hour it returns the epoch,
+     * at which nothing has expired.
      *
-     * @param lifetime that of the data, which limits the probation: older data has expired by then on any clock
+     * @param lifetime how long the data is kept. If that is under an hour, the wait ends after it, because data from
+     *     before the start has then expired whatever the wall clock says
      */
     public Instant confirmedNow(Duration lifetime) {
         return hasRunFor(PROBATION) || hasRunFor(lifetime) ? now() : Instant.EPOCH;
     }
 
-    /** Whether a deadline has passed. One that seems to have passed before the start waits for the probation. */
+    /**
+     * Returns whether a deadline has passed. A deadline that seems to have passed before this process started counts
+     * only after the first hour, because the clock may have been wrong from the start.
+     */
     public boolean hasPassed(Instant deadline) {
         return !deadline.isAfter(deadline.isBefore(started) ? confirmedNow(PROBATION) : now());
     }

@@ -1,6 +1,13 @@
 package dev.praetor.base.time;
 
-/** Notices when the wall clock is set, by comparing it with the monotonic clock. Not thread-safe. */
+/**
+ * Notices when the wall clock is set. The offset between the wall clock and the monotonic clock is constant while both
+ * run normally, so a change of the offset between two readings is a step. Not thread-safe.
+ *
+ * <p>Two other things change the measured offset. The thread may pause between reading one clock and the other, so the
+ * offset is kept as a range, and only the gap between two ranges counts. The machine may be suspended, which stops the
+ * monotonic clock; that time is subtracted where {@link Clock#suspendedMillis} reports it.
+ */
 public final class StepDetector {
 
     /** Clocks that differ by at most this many milliseconds agree. */
@@ -24,7 +31,7 @@ public final class StepDetector {
         read();
     }
 
-    /** Reads the clock, and returns the milliseconds by which it was set forward since the last call; 0 if it was not set. */
+    /** Returns the step since the last call in milliseconds: positive if forward, negative if back, or 0 for none. */
     public long poll() {
         long previousMin = minOffset;
         long previousMax = maxOffset;
@@ -47,7 +54,9 @@ public final class StepDetector {
         return wallMillis;
     }
 
-    /** Returns how long the machine was suspended between the first and the last reading. That time is no step. */
+    /**
+     * Returns how long the machine was suspended between the first and the last reading. This does not count as a step.
+     */
     long suspendedMillis() {
         return suspendedMillis;
     }

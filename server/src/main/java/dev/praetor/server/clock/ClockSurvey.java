@@ -35,6 +35,7 @@ final class ClockSurvey implements LeaderTask {
     private final ExpiryClock expiry;
     private final TaskSchedule schedule;
 
+    /** The result of the last complete round, in milliseconds. It stays in effect if no server responds. */
     private long lead;
 
     /** @param peerTimes requests the wall time of every other server; each reply has a timeout */
@@ -73,6 +74,12 @@ final class ClockSurvey implements LeaderTask {
         })));
     }
 
+    /**
+     * Sets the lead to the median of the leads over all servers that responded, including this one. The round ends
+     * early once a majority agrees with this server, so that a server that is down delays nothing.
+     *
+     * @param sent the wall time before the requests were sent, so that a slow response cannot inflate the lead
+     */
     private void evaluate(long sent, List<Outcome<Long>> outcomes, int peers) {
         List<Long> leads = new ArrayList<>(List.of(0L));
         for (Outcome<Long> outcome : outcomes) {

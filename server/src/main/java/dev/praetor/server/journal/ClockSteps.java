@@ -15,14 +15,34 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The places in a journal at which the time jumped: this server's clock was set, or the leaders' stamps went back. They
- * decide which times still name one index. Owned by its {@link Manifest}.
+ * The places in a journal at which the time jumped. Owned by its {@link Manifest}.
+ *
+ * <p>A request such as {@code ?at=10m} names a point by its time, and the journal must translate that into an index. A
+ * search by time works while the records' times rise with their indexes. After a clock is set back, they do not:
+ *
+ * <pre>
+ *  index    10     11     12   |   13     14     15
+ *  time   12:00  12:20  12:40  | 12:10  12:30  12:50
+ *                              step from 12:40 to 12:10
+ * </pre>
+ *
+ * <p>Here 12:25 could mean index 11 or index 13. Guessing could make a rollback restore the wrong data, so
+ * {@link #bounds} either narrows the search to indexes whose times can be trusted, or rejects the time. The user can
+ * always pass an index instead. Forcing the times to rise would not work: after one write with next year's date, all
+ * records would carry that date for a year.
+ *
+ * <p>A step is recorded when this server's own clock is set, and when a command's time is more than a second before its
+ * predecessor's, as after the election of a leader with a slower clock. The package {@code dev.praetor.server.clock}
+ * explains the other uses of time.
  */
 final class ClockSteps {
 
     private static final int MAX_STEPS = 64;
 
-    /** Times before a step may be wrong by its size. That is negligible at this many times the distance. */
+    /**
+     * The times before a step may be wrong by the step's size. They are accepted again at this many times that
+     * distance, where the error is at most 1%: after a step of a minute, from 100 minutes before it.
+     */
     private static final int PRECISION = 100;
 
     /** Skew between servers and routine NTP corrections stay within this many milliseconds. */
@@ -31,6 +51,7 @@ final class ClockSteps {
     /** After the command with this index, the time changed from one value to another, in epoch milliseconds. */
     record Step(@Unsigned long index, long from, long to) {
 
+        /** Whether this step has the same size as an earlier one, in the opposite direction. */
         boolean undoes(Step earlier) {
             return Math.abs(to - from + earlier.to - earlier.from) <= StepDetector.TOLERANCE_MILLIS;
         }
@@ -39,11 +60,16 @@ final class ClockSteps {
             return Math.abs(to - from) <= MINOR_MILLIS;
         }
 
-        /** A minor step matters only to a point so recent that the error could be most of its age. */
+        /**
+         * Whether to ignore this step when looking up a time that is {@code age} milliseconds ago. Steps of a few
+         * seconds are routine, so they are ignored once the age is twice their size. After a step of 5 seconds, a
+         * lookup of "8 seconds ago" may be rejected, but "10 seconds ago" is not.
+         */
         boolean isNegligibleAt(long age) {
             return isMinor() && age >= 2 * Math.abs(to - from);
         }
 
+        /** Whether a time lies before this step, and so close to it that the clock's error matters. */
         boolean distorts(long millis) {
             return millis < to && mattersAt(to - millis);
         }
@@ -59,7 +85,11 @@ final class ClockSteps {
     /** In index order. */
     private final List<Step> steps = new ArrayList<>();
 
-    /** Returns the time of a command. It hides small differences between clocks, but follows a corrected clock. */
+    /**
+     * Returns the time to record for a command, given that of the previous one. If the clock is behind by up to a
+     * second, as is normal after an election, the previous time is repeated so that times do not decrease. A larger
+     * fall is kept, because it probably corrects a clock that was ahead.
+     */
     static long next(long previous, long millis) {
         return isFall(previous, millis) ? millis : Math.max(previous, millis);
     }
@@ -81,7 +111,10 @@ final class ClockSteps {
         }
     }
 
-    /** Merging two steps rejects all times between them, so those that cannot make an old time ambiguous go first. */
+    /**
+     * Makes room for a step. Minor steps and forward steps are dropped first, because they do not make old times
+     * ambiguous. If there are none, the two oldest steps are merged, at the cost of rejecting all times between them.
+     */
     private void evict() {
         Optional<Step> harmless = steps.stream()
                 .filter(Step::isMinor)
@@ -116,10 +149,12 @@ final class ClockSteps {
     }
 
     /**
-     * Returns where to look for a time.
+     * Returns the range of indexes in which to search for a time, or throws if a step makes the time ambiguous.
      *
-     * @param distrustNow whether to reject a time before a recent forward step, which may also have been a suspension
-     * @param unreliable creates the error for a step that makes the time ambiguous
+     * @param distrustNow whether to reject a time shortly before a forward step of the last hour. Rollbacks by a
+     *     duration need this: if the clock has just jumped a day ahead, "10 minutes ago" is later than every write
+     *     before the jump
+     * @param unreliable creates the error for the step that makes the time ambiguous
      */
     Bounds bounds(long millis, long now, boolean distrustNow, Function<Step, HistoryException> unreliable) {
         @Unsigned long low = 0;
@@ -129,7 +164,7 @@ final class ClockSteps {
         while (!remaining.isEmpty()) {
             Step step = remaining.removeFirst();
             if (!remaining.isEmpty() && remaining.getFirst().undoes(step) && step.from() <= now) {
-                // The clock was wrong only in between.
+                // The next step undid this one, so only the records between the two have wrong times.
                 Step correction = remaining.removeFirst();
                 if (millis < step.from()) {
                     high = Math.min(high, step.index());
@@ -139,7 +174,8 @@ final class ClockSteps {
                     throw unreliable.apply(step);
                 }
             } else if (step.to() < step.from()) {
-                // The clock showed these times twice. The first run is known to be wrong while it is in the future.
+                // After a backward step, the times from "to" up to "from" occur twice. While "from" is still in the
+                // future, the records before the step are evidently the wrong ones, so the search uses those after it.
                 boolean repeated = millis >= step.to() && millis < step.from() && step.from() <= now;
                 if (repeated || step.distorts(millis)) {
                     throw unreliable.apply(step);

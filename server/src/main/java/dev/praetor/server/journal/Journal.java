@@ -218,7 +218,9 @@ public final class Journal implements CommitListener {
         followers.notifyEach();
     }
 
-    /** Between two writes, a clock can be set back by less than their distance, which their stamps do not show. */
+    /**
+     * Records steps of the local clock. The commands' times miss a step that is shorter than the pause between them.
+     */
     private void observeClock() {
         long step = clockSteps.poll();
         if (step != 0) {

@@ -146,12 +146,15 @@ public final class JournalView {
         return Math.min(index, index());
     }
 
-    /** Resolves the target of a rollback, which unlike a read may not count back across a recent forward step. */
+    /** Resolves the target of a rollback. Unlike a read, it rejects a duration that spans a recent forward step. */
     public @Unsigned long resolveTarget(String text, List<Section> sections) {
         return resolve("to", text, sections, true);
     }
 
-    /** A record from the future shows that the leader's clock or this server's is wrong, before any step is known. */
+    /**
+     * Rejects a time if the searched range has records from the future. Either the leader's clock or this server's is
+     * then wrong, although no step has been recorded yet.
+     */
     private void requireNoFutureRecords(
             long millis, ClockSteps.Bounds bounds, Function<ClockSteps.Step, HistoryException> unreliable) {
         for (Section section : Section.ALL) {
@@ -169,8 +172,9 @@ public final class JournalView {
     }
 
     /**
-     * Returns the newest record that has expired together with all before it, or null. A record from a slow clock thus
-     * takes no others with it, and one from the future expires with its successor.
+     * Returns the last record of the expired prefix of a section, or null if nothing has expired. Only a prefix
+     * expires, so a record that a slow clock dated too early cannot take its predecessors with it. A segment dated in
+     * the future does not end the prefix, or it would block expiry until that date.
      */
     @Nullable
     HistoryRecord lastExpired(Section section, long cutoff) {
