@@ -35,7 +35,7 @@ public final class Journal implements CommitListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.history");
 
-    /** How long missing records count as delayed while none arrive. Copying continues afterward. */
+    /** While copying makes no progress for this long, reads of missing records fail with 410 instead of 503. */
     private static final Duration COPY_PATIENCE = Duration.ofMinutes(5);
 
     private final HistorySettings settings;
@@ -62,7 +62,7 @@ public final class Journal implements CommitListener {
 
     private volatile BooleanSupplier alone = () -> true;
 
-    /** Counts erasures and gaps, either of which invalidates records that are being copied from a peer. */
+    /** Counts erasures and gaps. {@link JournalCopier} discards a page that it requested in an earlier epoch. */
     private long epoch;
 
     /** When the journal was last complete, lost records or received some. */
@@ -176,7 +176,7 @@ public final class Journal implements CommitListener {
         excludeUnlessReplaying(state.index());
     }
 
-    /** During a replay, the manifest is newer than the state, and an old list would hide later records for good. */
+    /** Skips a replay, whose outdated prefixes would erase records that were written after their exclusion ended. */
     private void excludeUnlessReplaying(@Unsigned long index) {
         if (index >= writer.manifest.head) {
             exclude();
@@ -235,7 +235,7 @@ public final class Journal implements CommitListener {
             recording.run();
         } catch (RuntimeException | Error failure) {
             if (fallBack(index, failure)) {
-                // The commands that are already recorded count as a replay.
+                // Retry in memory. The commands that were recorded before the failure are skipped, as in a replay.
                 record(index, recording);
             }
         }

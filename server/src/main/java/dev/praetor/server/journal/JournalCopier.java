@@ -189,7 +189,10 @@ public final class JournalCopier {
             step();
         }
 
-        /** After an erasure or another gap, a page may hold erased values or no longer join the journal's records. */
+        /**
+         * Applies a change unless there was an erasure or a new gap since the round began. The page could then contain
+         * erased values, or leave a hole between its records and the journal's.
+         */
         private void update(Section section, Consumer<JournalWriter> change) {
             journal.update(writer -> {
                 if (journal.epoch() == epoch && writer.manifest.section(section).incomplete) {

@@ -121,7 +121,10 @@ final class JournalWriter {
         }
     }
 
-    /** Once a command alone exceeds a section's limit, {@link #trim} will drop it, so the rest is not stored. */
+    /**
+     * Stores a record, unless its command has already exceeded the section's size limit. {@link #trim} will then drop
+     * all records of that command, so storing more of them would only fill the disk.
+     */
     private void add(HistoryRecord record) {
         Section section = Section.of(record.kind());
         lastRecord = record.index();
@@ -186,7 +189,7 @@ final class JournalWriter {
         }
     }
 
-    /** Hides the records of a section up to an expired one, and drops the segments that hold no others. */
+    /** Raises a section's floor to an expired record, and drops the segments that are then completely hidden. */
     void expire(Section section, HistoryRecord newestExpired) {
         SectionLog log = manifest.section(section);
         log.expire(newestExpired.index(), newestExpired.millis());
@@ -253,7 +256,7 @@ final class JournalWriter {
         }
     }
 
-    /** The records of one command may span several segments. */
+    /** Drops the segments at or below the floor. There can be several, because one command can fill many segments. */
     private void dropHidden(SectionLog log) {
         while (!log.segments.isEmpty() && log.segments.getFirst().lastIndex() <= log.floor) {
             dropOldest(log);
@@ -271,7 +274,7 @@ final class JournalWriter {
         unpurged.add(segment.id());
     }
 
-    /** Forgets all records, because those up to an index are unknown. */
+    /** Starts over after a gap that ends at an index. The older records are dropped, because holes are not allowed. */
     void restart(@Unsigned long index, long nowMillis) {
         manifest.restart(index, nowMillis).forEach(this::drop);
         lastRecord = index;

@@ -44,7 +44,7 @@ final class Manifest {
 
     final ClockSteps steps = new ClockSteps();
 
-    /** The term of the last command; 0 before the first one, and -1 if unknown. */
+    /** The Raft term of the last command, from which elections are detected. 0 before the first; -1 after a gap. */
     long term;
 
     int nextSegment;

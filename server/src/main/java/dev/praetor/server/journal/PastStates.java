@@ -49,7 +49,10 @@ public final class PastStates {
     private static final Selection INSTANCES = Selection.of(NameFilter.ALL, HistoryKind.NODE, HistoryKind.SERVICE);
     private static final Selection ENTRIES = Selection.of(NameFilter.ALL, HistoryKind.CONFIG);
 
-    /** Unreadable keys only decide whether a response is marked as filtered, so only the first names are rebuilt. */
+    /**
+     * Limits the work for keys that the caller may not read. They are filtered out of the response and only set its
+     * "filtered by ACLs" flag, so a sample of their names is enough.
+     */
     private static final int MAX_UNREADABLE_BYTES = 128 << 10;
 
     private PastStates() {}
@@ -139,7 +142,7 @@ public final class PastStates {
         }
     }
 
-    /** A list skips excluded keys, but a read of one fails. */
+    /** Returns the excluded prefixes that a listing must omit. Throws for a read of a single excluded key. */
     private static List<Bytes> excludedKeys(JournalView view, NameFilter keys, @Unsigned long index) {
         if (!keys.prefix()) {
             view.requireIncluded(keys.name(), index);

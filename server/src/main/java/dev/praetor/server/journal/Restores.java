@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The breaks in a journal: snapshot restores and recoveries from lost quorum. Each has a {@code restore} record whose
- * ID is the last index before it. This cluster skipped the indexes in between, so a client that has one of them got it
- * from lost servers or from another cluster.
+ * ID is the last index before it. The indexes between that ID and the record's own index were never used by this
+ * cluster. A client that passes such an index got it from the lost servers or from another cluster.
  */
 public record Restores(JournalView view) {
 

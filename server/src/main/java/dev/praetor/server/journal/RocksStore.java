@@ -73,7 +73,10 @@ final class RocksStore implements SegmentStore {
     /** Changed only under the journal's lock and its own, so either is enough to read it. */
     private final Map<Integer, OpenBlock> openBlocks = new HashMap<>();
 
-    /** The number of times that the manifest was saved. */
+    /**
+     * The number of times that the manifest was saved. Each block stores the value at which it was written, so a block
+     * whose value is not below the saved one was written after the last save.
+     */
     private long generation;
 
     private static final class OpenBlock {

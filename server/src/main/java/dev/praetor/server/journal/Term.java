@@ -8,8 +8,8 @@ import dev.praetor.state.history.Subjects;
 import java.util.List;
 
 /**
- * Something that a store may index records by: a kind with a name, or a node. A lookup finds at least the records that
- * have the term.
+ * A search term by which a store may index records: an object's kind and name, or its node. A lookup may return extra
+ * records, but never misses one that has the term.
  *
  * @param key the encoded term; no exact term's key is a prefix of another
  * @param exact false if the term stands for all names with a prefix
