@@ -27,8 +27,7 @@ public record Read<T, V, R>(
 
     /**
      * Builds a response from data and metadata. Must be pure: the same query, ACL filter and rule must always produce
-     * the
-     * same response data, because its encoding is shared.
+     * the same response data, because its encoding is shared.
      */
     @FunctionalInterface
     public interface Assembly<V, R> {
@@ -73,9 +72,9 @@ public record Read<T, V, R>(
     }
 
     /**
-     * For a query that filters by node metadata before ACLs are applied. Reporting whether rows were hidden would
-     * reveal the metadata of hidden nodes, so a token that cannot read every node is always told that the result may be
-     * incomplete.
+     * Returns this read for a query that filters by node metadata before ACLs are applied. Reporting whether rows were
+     * hidden would reveal the metadata of hidden nodes, so a token that cannot read every node is always told that the
+     * result may be incomplete.
      */
     public Read<T, V, R> filteredByNodeMeta(Permissions permissions, Map<String, String> nodeMeta) {
         if (nodeMeta.isEmpty() || permissions.authorizer().allowsAll(Resource.NODE, Access.READ)) {

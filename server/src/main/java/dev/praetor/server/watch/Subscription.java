@@ -19,21 +19,26 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that has waiters or is read often, with its latest result and its views.
- * <h2>Why no wake-up is lost</h2>
- * The apply thread publishes a snapshot, marks each affected subscription ({@link #mark}), and then records that all
- * marks up to that index are set ({@link Watches#marked}). A result is stamped with the index of its snapshot. It
- * remains valid for a newer snapshot if all marks up to that snapshot are set and none is newer than the stamp; while
- * marks are still being set, it is re-evaluated. A read therefore never returns older data than an earlier read,
- * whichever subscription served that one.
+ * A query that has waiters or is read often, with its latest result and its views. The package comment defines the
+ * terms and explains why no wake-up is lost.
  *
- * <p>A reader inserts its waiter and then rechecks the result. The apply thread sets the mark and then checks for
- * waiters. Both fields are volatile, so either the waiter sees the mark or the apply thread sees the waiter. The
- * scheduled delivery resets its flag before it evaluates.
- * <p>A result may name its own interest. Commits between its snapshot and the registration of that interest may set no
- * mark, so the result counts as marked up to the latest snapshot at registration, and a delivery is scheduled.
+ * <h2>When the cached result is valid</h2>
+ *
+ * <p>A result remembers the index of the snapshot on which it was evaluated. It also holds for a newer snapshot if no
+ * commit in between marked this subscription. However, the apply thread publishes a snapshot before it sets the marks,
+ * so for a moment a missing mark proves nothing. A reader therefore trusts the marks only once {@link Watches#marked}
+ * has reached the snapshot's index, and evaluates the query again otherwise. Without this rule, a client could see a
+ * write through one query and then miss it in another.
+ *
+ * <h2>Interests that depend on the result</h2>
+ *
+ * <p>Some queries know their rows only after they have run ({@link Query#interestOf}). A commit between the evaluation
+ * and the registration of the new interest may set no mark. So a change of interest counts as a mark at the latest
+ * index, and schedules another delivery.
+ *
  * <h2>Locks</h2>
- * Evaluation has its own lock, so that identical reads evaluate once and the apply thread never waits for an
+ *
+ * <p>Evaluation has its own lock, so that identical reads evaluate once and the apply thread never waits for an
  * evaluation. This object's lock guards the waiter lists and the interest. Neither lock is held while responding to
  * waiters.
  */
@@ -45,10 +50,19 @@ final class Subscription<T> {
     private final Query<T> query;
     private final InterestIndex<Subscription<?>> interests;
     private final Object evaluationLock = new Object();
+
+    /**
+     * Whether a delivery is queued. It is cleared before evaluating, so a mark during the evaluation queues another.
+     */
     private final AtomicBoolean scheduled = new AtomicBoolean();
+
     private final CopyOnWriteArrayList<View<T, ?>> views = new CopyOnWriteArrayList<>();
     private volatile @Nullable Evaluation<T> evaluation;
+
+    /** The index of the last commit that touched the interest. */
     private volatile @Unsigned long markedAt;
+
+    /** The index at which the whole state was last replaced. Older results are invalid even if their index is equal. */
     private volatile @Unsigned long replacedAt;
 
     /** The latest snapshot when the interest last changed. Marks up to this index may have been missed. */
@@ -57,7 +71,9 @@ final class Subscription<T> {
     /** The registered interest, or null while unregistered. Guarded by this object's lock. */
     private @Nullable Interest interest;
 
+    /** The number of parked waiters. Written under this object's lock; the apply thread reads it without the lock. */
     private volatile int waiting;
+
     private boolean closed;
 
     Subscription(Watches engine, Query<T> query, InterestIndex<Subscription<?>> interests) {
@@ -218,8 +234,7 @@ final class Subscription<T> {
 
     /**
      * Returns the view for an ACL filter and a rule, creating it if needed. Returns {@code null} if this subscription
-     * is
-     * closed.
+     * is closed.
      */
     synchronized <V> @Nullable View<T, V> acquire(ViewRule<T, T> viewRule, ViewRule<T, V> rule) {
         if (closed) {

@@ -30,9 +30,9 @@ public interface Query<T> {
     }
 
     /**
-     * Returns an index that the result shares with rows outside its interest, such as that of the whole table, or 0 if
-     * there is none. When it increases, new reads report it, but parked queries stay parked and nothing is evaluated
-     * for them.
+     * Returns the part of the result's index that comes from outside its interest, or 0 if there is none. For example,
+     * a config entry query reports the index of the whole table, as in Consul. When another entry changes, new reads
+     * report the higher index, but parked queries are not woken.
      */
     default @Unsigned long sharedIndex(StateSnapshot snapshot) {
         return 0;

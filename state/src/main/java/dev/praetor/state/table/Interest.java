@@ -36,7 +36,10 @@ public sealed interface Interest {
     /** All config entries of a kind. */
     record EntryKind(Scope scope, String kind) implements Interest {}
 
-    /** Any other subject. Its kind is the code of its mark's kind, or a capital letter if it has no mark. */
+    /**
+     * Any other group of rows, identified by a kind and a name. If the group has a {@code Mark} that stores its index,
+     * the kind is that mark's code; other groups use a capital letter.
+     */
     record Subject(Scope scope, char kind, String name) implements Interest {}
 
     /** Every row of a table. */
