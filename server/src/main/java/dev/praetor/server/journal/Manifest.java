@@ -29,7 +29,10 @@ final class Manifest {
     /** Erasures that the store does not reflect yet. Readers apply them. */
     final List<KeyRule> erasures = new ArrayList<>();
 
-    /** Prefixes whose records are missing: up to {@link Long#MAX_VALUE} if they are still excluded. */
+    /**
+     * The key prefixes that were not recorded, each up to the index at which its exclusion ended. That index is
+     * {@link Long#MAX_VALUE} for a prefix that is still excluded.
+     */
     final List<KeyRule> exclusions = new ArrayList<>();
 
     /** The index of the last command that the journal has seen. */
@@ -39,7 +42,10 @@ final class Manifest {
     /** The time of that command. */
     long millis;
 
-    /** The highest time of any command so far. */
+    /**
+     * The highest time of any command so far. A replayed command cannot be later than this, so a later one at an old
+     * index shows that the journal belongs to another Raft log.
+     */
     long maxMillis;
 
     final ClockSteps steps = new ClockSteps();
