@@ -13,14 +13,17 @@ import java.util.regex.Pattern;
 /** Hides the secrets in a request URL, for both the audit log and the agent log. Pure. */
 public final class PathSecrets {
 
-    /** Some clients escape their query along with the key, or omit the question mark. */
+    /** A token parameter inside the path, from a client that escapes the query with the key or omits the "?". */
     private static final Pattern TOKEN_PARAMETER = Pattern.compile("(?i)[?&;](x-consul-)?token=");
 
     /** Join tokens, and the Base64 of a JSON object: JWTs and peering tokens. */
     private static final Pattern ENCODED_TOKEN =
             Pattern.compile("(?<![A-Za-z0-9])(" + JoinToken.PREFIX + "|eyJ)[A-Za-z0-9_.+=-]{32,}+.*", Pattern.DOTALL);
 
-    /** Longer than any word of a route or the ID of a join token, and short enough for a truncated UUID. */
+    /**
+     * A path segment that looks like a secret: at least 20 characters, with a digit. The words of routes and the IDs of
+     * join tokens are shorter, while even a somewhat truncated UUID matches.
+     */
     private static final Pattern OPAQUE_SEGMENT = Pattern.compile("(?=[^/]*[0-9])[^/]{20,}+");
 
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -32,7 +35,11 @@ public final class PathSecrets {
     private static final Set<String> ID_ROUTES =
             Set.of("/v1/acl/token/", "/v1/acl/policy/", "/v1/acl/role/", "/v1/acl/binding-rule/");
 
-    /** The routes that deal with a secret and take nothing like one as their argument. Empty stands for no route. */
+    /**
+     * The routes whose argument is normally short, such as the token type in {@code /v1/agent/token/default}. A long
+     * argument is probably a secret that was put there by mistake, so it is hidden. The empty string stands for
+     * requests that match no route.
+     */
     private static final Set<String> SHORT_ARGUMENT_ROUTES = Set.of("", "/v1/agent/token/", "/v1/praetor/join-token/");
 
     /** The parameters that hold a key or another name, which may contain a UUID or an equals sign. */
