@@ -26,7 +26,8 @@ public interface QuorumRecovery {
      * Moves this member to the decision's generation. The decision is on disk when this returns, and a restart resumes
      * the recovery. Blocks while it is written.
      *
-     * @return completes when the decision's leader is ready to add the other survivors, and at once on those
+     * @return on the decision's leader, completes when it is ready to add the other survivors; on the other survivors,
+     *     completes at once
      * @throws IllegalStateException if the member's generation is not lower, or its log has grown beyond the decision's
      *     last index; nothing was changed
      */

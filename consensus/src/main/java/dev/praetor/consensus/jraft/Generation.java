@@ -11,14 +11,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's standing after recoveries from lost quorum, which decides the Raft messages that it may exchange. Loaded
- * before Raft starts. Thread-safe.
+ * Decides which Raft messages and writes a member may handle, given what it knows about recoveries from lost quorum.
+ * The package {@code dev.praetor.server.recovery} has the design note. Loaded before Raft starts. Thread-safe.
  */
 final class Generation {
     /** The term of a fenced member. No election can follow it. */
     static final long FENCED_TERM = Long.MAX_VALUE;
 
-    /** Shorter than any recovery that counted this member as lost, and much longer than the interval of ticks. */
+    /**
+     * A member that has not run for this long was paused, and the cluster may have been recovered meanwhile. The value
+     * must be shorter than a recovery takes, and much longer than the interval between calls of {@link #tick}.
+     */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
 
     private final JRaftSettings settings;
@@ -27,10 +30,18 @@ final class Generation {
     private final FatalErrorHandler fatal;
     private final WriteGate writes = new WriteGate();
     private volatile RecoveryFiles.@Nullable Stored recovery;
+
+    /** Blocks votes only. Set at startup and after a sign of a recovery, until that has been checked. */
     private volatile boolean electionsSuspended;
+
     private volatile boolean retired;
+
+    /** Blocks all messages after a pause, until the check for a recovery has ended. */
     private volatile boolean resuming;
+
+    /** Blocks all messages while gossip reports a recovery that no server has confirmed or disproved. */
     private volatile boolean isolated;
+
     private volatile boolean hasExchangedMessages;
     private volatile long lastActiveNanos;
     private volatile Runnable onSuspicion = () -> {};
@@ -71,7 +82,7 @@ final class Generation {
         }
         lastActiveNanos = nowNanos;
         hasExchangedMessages = true;
-        if (retired || resuming || isolated || isTakingOver()) {
+        if (retired || resuming || isolated || isLeadingRecovery()) {
             return false;
         }
         if (kind != RaftMessage.VOTE) {
@@ -82,8 +93,8 @@ final class Generation {
     }
 
     /**
-     * Records that the process is running, because a candidate that backs off sends no message for a long time. A pause
-     * that has already occurred stays visible to the next message.
+     * Records that the process is running. Without ticks, a candidate that sends nothing during a long backoff would
+     * seem to have been paused. A tick after a real pause is ignored, so that {@link #allows} still detects the pause.
      */
     void tick(long nowNanos) {
         if (nowNanos - lastActiveNanos <= MAX_SILENCE.toNanos()) {
@@ -98,7 +109,7 @@ final class Generation {
     }
 
     /** Returns whether this member is the leader of a recovery that is not complete. */
-    boolean isTakingOver() {
+    boolean isLeadingRecovery() {
         RecoveryFiles.Stored stored = recovery;
         return stored != null
                 && !stored.complete()
@@ -128,7 +139,9 @@ final class Generation {
         writes.reject("gossip reports that the cluster was recovered from lost quorum without this server");
     }
 
-    /** Ends all restrictions, unless the member has retired. Submits the held writes, so it takes no lock. */
+    /**
+     * Ends all restrictions, unless the member has retired. It is not synchronized, because it runs the held writes.
+     */
     void clearSuspicion() {
         if (retired) {
             return;
@@ -139,7 +152,7 @@ final class Generation {
         writes.open();
     }
 
-    /** A sole voter commits without any message, so filtering messages does not stop its writes. */
+    /** Returns the gate for writes. Filtering messages is not enough, because a sole voter commits without any. */
     WriteGate writes() {
         return writes;
     }
@@ -148,7 +161,7 @@ final class Generation {
         save(new RecoveryFiles.Stored(decision, false));
     }
 
-    /** Ends the takeover, unless a later recovery has replaced the decision. */
+    /** Records that this member has finished leading a recovery, unless a later recovery has replaced the decision. */
     synchronized void complete(RecoveryDecision decision) {
         if (decision.equals(decision())) {
             save(new RecoveryFiles.Stored(decision, true));
@@ -166,7 +179,9 @@ final class Generation {
         recovery = null;
     }
 
-    /** The marker keeps the member from starting again at a time when no survivor is reachable. */
+    /**
+     * Stops this member for good. A marker file keeps it from starting again, even if no survivor is reachable then.
+     */
     synchronized void retire(String newerCluster) {
         retired = true;
         writes.reject("the cluster was recovered from lost quorum without this server");

@@ -302,7 +302,7 @@ public final class JRaftConsensus implements Consensus {
 
     /** Takes a snapshot after a restore, so that a restart does not replay the restore from the log. */
     private synchronized void snapshotAfterRestore() {
-        if (!closed && !generation.isTakingOver()) {
+        if (!closed && !generation.isLeadingRecovery()) {
             createSnapshot();
         }
     }
@@ -379,7 +379,7 @@ public final class JRaftConsensus implements Consensus {
         if (!generation.writes().isOpen()) {
             return generation.writes().defer(() -> apply(command, expectedTerm));
         }
-        if (generation.isTakingOver() && !recovery.skipLostIndexes()) {
+        if (generation.isLeadingRecovery() && !recovery.skipLostIndexes()) {
             return Reply.of(new Submission.NotAccepted(Statuses.NOT_LEADER));
         }
         if (inFlight.incrementAndGet() > CAPACITY) {
@@ -438,7 +438,7 @@ public final class JRaftConsensus implements Consensus {
 
     @Override
     public Reply<Void> addMember(Member member) {
-        if (generation.isTakingOver()) {
+        if (generation.isLeadingRecovery()) {
             return Reply.failed(new IllegalStateException("the recovery from lost quorum is not complete yet"));
         }
         return asLeader(() -> catchUp.runUntil(membership.add(member)));

@@ -63,10 +63,11 @@ final class JRaftRecovery implements QuorumRecovery {
         this.logged = logged;
     }
 
-    /** Call once Raft has started. Resumes a takeover that a restart interrupted. */
+    /** Call once Raft has started. Resumes a recovery that a restart interrupted. */
     void start() {
         cluster.onNewerGeneration(generation::suspect);
-        // The check at startup can no longer prevent an election once there is a leader.
+        // Elections are suspended at startup so that lost servers do not elect a leader. Once there is a leader, that
+        // would only delay a failover.
         AtomicBoolean seenLeader = new AtomicBoolean();
         consensus.onLeadership(leadership -> {
             if (!leadership.leaderId().isEmpty() && !seenLeader.getAndSet(true)) {
@@ -77,12 +78,15 @@ final class JRaftRecovery implements QuorumRecovery {
             generation.writes().hold();
         }
         RecoveryDecision decision = generation.decision();
-        if (decision != null && generation.isTakingOver()) {
-            takeOver(decision).whenDone(_ -> {});
+        if (decision != null && generation.isLeadingRecovery()) {
+            lead(decision).whenDone(_ -> {});
         }
     }
 
-    /** Such a member elects itself at once, although one of its peers may have led a recovery. */
+    /**
+     * Whether this member is the only voter but has non-voters, one of which may have led a recovery. It elects itself
+     * without any message, so suspending elections is not enough and its writes must be held.
+     */
     private boolean isSoleVoterWithPeers() {
         RaftPosition position = position();
         return position.voters().equals(List.of(settings.self().id()))
@@ -131,11 +135,11 @@ final class JRaftRecovery implements QuorumRecovery {
                 .addKeyValue("generation", ClusterIds.generation(decision.cluster()))
                 .addKeyValue("leader", decision.leader())
                 .log("recovering from lost quorum");
-        return generation.isTakingOver() ? takeOver(decision) : Reply.done();
+        return generation.isLeadingRecovery() ? lead(decision) : Reply.done();
     }
 
-    private Reply<Void> takeOver(RecoveryDecision decision) {
-        Takeover takeover = new Takeover(
+    private Reply<Void> lead(RecoveryDecision decision) {
+        RecoveryLeader leader = new RecoveryLeader(
                 node,
                 append,
                 settings.self().id(),
@@ -143,10 +147,10 @@ final class JRaftRecovery implements QuorumRecovery {
                 () -> node.getNodeState().isActive() && decision.equals(generation.decision()),
                 this::skipLostIndexes,
                 consensus::takeSnapshot);
-        takeover.resetPeers();
-        // Canceling the reply does not stop the takeover.
+        leader.resetPeers();
+        // Canceling the reply does not stop the recovery.
         return Reply.by(Thread::startVirtualThread, () -> {
-                    if (!takeover.run(decision.lastIndex())) {
+                    if (!leader.run(decision.lastIndex())) {
                         throw new IllegalStateException("the recovery was interrupted");
                     }
                     generation.complete(decision);
@@ -157,14 +161,15 @@ final class JRaftRecovery implements QuorumRecovery {
     }
 
     /**
-     * Makes the step that skips the indexes of lost writes the first command of a takeover. The takeover compacts it,
-     * so no other server has to apply it.
+     * Proposes the command that skips the indexes of lost writes, once per term, while this member leads a recovery. It
+     * must precede every other write, so that none reuses such an index. The recovery's snapshots discard the entry, so
+     * no other server has to apply it.
      *
      * @return false if this member does not lead yet
      */
     synchronized boolean skipLostIndexes() {
         Leadership leadership = consensus.leadership();
-        if (leadership.leading() && skippedInTerm != leadership.term() && generation.isTakingOver()) {
+        if (leadership.leading() && skippedInTerm != leadership.term() && generation.isLeadingRecovery()) {
             append.accept(CommandCodec.encode(Recovery.SKIP_LOST_INDEXES));
             skippedInTerm = leadership.term();
         }
@@ -177,8 +182,8 @@ final class JRaftRecovery implements QuorumRecovery {
     }
 
     /**
-     * A vote request raises the term that a server stores, and makes a leader step down. It names the server itself as
-     * the candidate, because requests from servers outside its configuration are ignored.
+     * Sends a vote request with the highest possible term. The server stores that term, and steps down if it leads. The
+     * request names the server itself as the candidate, because JRaft ignores candidates outside its configuration.
      */
     @Override
     public Reply<Boolean> fence(String id) {

@@ -26,10 +26,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Replaces the configuration of a stopped member. The whole log, committed or not, is compacted into a snapshot with
- * the new configuration, and the log is cleared. This avoids appending an entry that could differ from another
- * survivor's entry at the same index and term. After a crash {@code peers.json} is still there, so the next start
- * repeats the recovery.
+ * Applies {@code peers.json}, the offline way to recover from lost quorum, by replacing the configuration of a stopped
+ * member. The whole log, committed or not, is compacted into a snapshot with the new configuration, and the log is
+ * cleared. This avoids appending an entry that could differ from another survivor's entry at the same index and term.
+ * After a crash {@code peers.json} is still there, so the next start repeats the recovery.
  *
  * <p>If the new configuration keeps no quorum of the old voters, writes may be lost, and the snapshot skips their
  * indexes. It skips Raft indexes instead of raising the offset, so that survivors with equal Raft positions still have

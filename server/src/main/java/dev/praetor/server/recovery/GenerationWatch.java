@@ -54,7 +54,7 @@ final class GenerationWatch implements PoolListener {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-    /** The wait delays no election, because Raft cannot locate a server until its first join attempt has ended. */
+    /** How long to wait for the first {@code retry_join} attempt. Raft cannot find its peers before that anyway. */
     private static final Duration MAX_JOIN_WAIT = Duration.ofSeconds(30);
 
     private static final int MAX_LOGGED_WITNESSES = 10;
@@ -72,7 +72,10 @@ final class GenerationWatch implements PoolListener {
     private final Set<String> disproved = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    /** Whether this server has had no leader since the last check that Raft waited for. */
+    /**
+     * Whether this server may have missed a recovery: it has had no leader since it last suspended elections for a
+     * check. Only such a server acts on gossip reports.
+     */
     private volatile boolean returning = true;
 
     // Confined to the loop.
@@ -148,7 +151,7 @@ final class GenerationWatch implements PoolListener {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
-            // Also after a bug, which must not leave the cluster without elections.
+            // Resume even after an exception, because a bug here must not leave the cluster without elections.
             if (guarded && !isolated && !checkAllPeers.get()) {
                 raft.resume();
             }
@@ -209,7 +212,8 @@ final class GenerationWatch implements PoolListener {
             }
         }
         if (allResponded && !rejoined) {
-            // Only a peer could have led a recovery. The reports are about a cluster that was abandoned.
+            // Only a peer could have led a recovery, and all peers still have this generation. So the reports are
+            // forged, or refer to a recovered cluster that the operator has abandoned.
             reports.forEach(member -> disproved.add(member.tag(RaftClusters.TAG)));
         }
         setIsolated(allResponded || rejoined ? List.of() : reports);
@@ -218,7 +222,7 @@ final class GenerationWatch implements PoolListener {
         }
     }
 
-    /** Also returns when another check is due, which keeps Raft waiting. */
+    /** Waits for a condition. Returns early if another check is due, during which elections stay suspended. */
     private void await(BooleanSupplier condition, long startedNanos, Duration limit) throws InterruptedException {
         while (!condition.getAsBoolean()
                 && !closed
@@ -308,13 +312,16 @@ final class GenerationWatch implements PoolListener {
         return false;
     }
 
-    /** Servers that joined after a recovery do not have its decision. */
+    /** Returns the decision that began a server's generation, or null if the server joined after that recovery. */
     private static @Nullable RecoveryDecision decisionOf(ServerStatus status) {
         RecoveryDecision decision = status.raft().recovery();
         return decision != null && decision.cluster().equals(status.raft().cluster()) ? decision : null;
     }
 
-    /** A leader that lacks its own decision runs on a copy of its data from before the recovery. */
+    /**
+     * Whether this server may rejoin as a survivor. If the decision names it as the leader, it should already have that
+     * decision, so its data directory must be an old copy and it has to retire.
+     */
     private boolean listsSelf(ServerStatus status) {
         RecoveryDecision decision = decisionOf(status);
         return decision != null

@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** What the LAN pool knows about recoveries. Thread-safe; no method blocks. */
+/**
+ * Finds evidence of a recovery in the LAN pool. A witness is an agent that gossips a later generation's cluster ID.
+ * Thread-safe; no method blocks.
+ */
 record Witnesses(Pool lan, String datacenter) {
     /** Each agent passes on the tags of all members that it sees, so a sample is enough in a large pool. */
     private static final int MAX_CONTACTS = 16;

@@ -28,7 +28,7 @@ public final class RecoveryFiles {
     /**
      * A recovery that this member survived.
      *
-     * @param complete whether the new leader has finished its takeover; false on the other survivors
+     * @param complete whether the new leader has finished the recovery; false on the other survivors
      */
     public record Stored(RecoveryDecision decision, boolean complete) {}
 

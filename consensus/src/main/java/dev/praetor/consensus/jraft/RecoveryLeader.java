@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a survivor the only voter, and then compacts its log beyond the end of every other survivor's log. They can
- * then rejoin only by installing its snapshot. Appending to their logs would be wrong for a read replica that has
- * applied entries which the new leader lacks. Every step can be repeated after a crash.
+ * The steps with which a survivor becomes the leader of a recovered cluster. It makes itself the only voter, and then
+ * discards its log up to an index beyond every survivor's last one. The others can then rejoin only by installing its
+ * snapshot, which also removes the effects of entries that they applied and this member never received. Every step can
+ * be repeated after a crash. The package {@code dev.praetor.server.recovery} has the design note.
  *
  * @param append queues a log entry
  * @param leading whether this member is the leader
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * @param skipLostIndexes proposes the entry that skips the indexes of lost writes, unless that was done
  * @param snapshot takes a Raft snapshot
  */
-record Takeover(
+record RecoveryLeader(
         NodeImpl node,
         Consumer<byte[]> append,
         String self,
@@ -46,13 +47,13 @@ record Takeover(
         }
     }
 
-    /** Blocks until the takeover is complete and returns true, or until it is no longer wanted. */
+    /** Blocks until the recovery is complete and returns true, or until it is no longer wanted. */
     boolean run(long survivorsLastIndex) throws InterruptedException {
         while (wanted.getAsBoolean()) {
             resetPeers();
             try {
-                // The entry after the last one may be the new configuration, which does not count toward a snapshot.
-                // JRaft keeps the entries since the previous snapshot, so only a second one discards them.
+                // Advance by two, because the first new entry may be the configuration, which does not count toward a
+                // snapshot. Take two snapshots, because JRaft keeps the entries since the previous one.
                 if (advanceTo(Math.max(survivorsLastIndex, node.getLastLogIndex()) + 2)
                         && takeSnapshot()
                         && advanceTo(node.getLastLogIndex() + 1)
