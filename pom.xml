@@ -23,6 +23,7 @@
   <modules>
     <module>build/format</module>
     <module>build/codec-processor</module>
+    <module>build/test-support</module>
     <module>sdk/client</module>
     <module>sdk/client-grpc</module>
     <module>sdk/bom</module>
@@ -237,7 +238,7 @@
     <test.excluded>slow</test.excluded>
     <!--
       A test that hangs times out with a thread dump. Tests run on a separate thread, because a blocking socket read cannot be interrupted.
-      The extension, in build/test-defaults, sets Awaitility's default timeout.
+      The extension, in build/test-support, sets Awaitility's default timeout.
     -->
     <test.junit>
       junit.jupiter.execution.timeout.threaddump.enabled=true
@@ -366,6 +367,11 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
+        <groupId>dev.praetor</groupId>
+        <artifactId>praetor-test-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
@@ -489,6 +495,13 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
+      <!-- For @GuardedBy, which is not needed at run time. -->
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -506,14 +519,6 @@
   </dependencies>
 
   <build>
-    <testResources>
-      <testResource>
-        <directory>src/test/resources</directory>
-      </testResource>
-      <testResource>
-        <directory>${maven.multiModuleProjectDirectory}/build/test-defaults/resources</directory>
-      </testResource>
-    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -541,10 +546,6 @@
               <id>default-testCompile</id>
               <configuration>
                 <proc>none</proc>
-                <compileSourceRoots>
-                  <root>${project.build.testSourceDirectory}</root>
-                  <root>${maven.multiModuleProjectDirectory}/build/test-defaults/java</root>
-                </compileSourceRoots>
               </configuration>
             </execution>
           </executions>
@@ -594,6 +595,20 @@
               </manifestEntries>
             </archive>
           </configuration>
+          <executions>
+            <execution>
+              <!-- A module whose test fixtures need its own classes shares them by binding this execution to a phase. -->
+              <id>fixtures</id>
+              <phase>none</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <!-- Maven resolves test dependencies even if it skips the tests, so the jar must exist. -->
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

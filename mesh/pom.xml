@@ -19,5 +19,10 @@
       <artifactId>praetor-grpc</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
+      <artifactId>praetor-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -33,5 +33,10 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
+      <artifactId>praetor-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -36,6 +36,11 @@
       <scope>provided</scope>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
+      <artifactId>praetor-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
@@ -51,13 +56,19 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-testCompile</id>
+            <!-- The tests of the agent use these fixtures too. -->
+            <id>fixtures</id>
+            <phase>package</phase>
             <configuration>
-              <compileSourceRoots combine.children="append">
-                <root>${maven.multiModuleProjectDirectory}/agent/fixtures/src/test/java</root>
-              </compileSourceRoots>
+              <includes>
+                <include>**/ConfigFixture.class</include>
+              </includes>
             </configuration>
           </execution>
         </executions>

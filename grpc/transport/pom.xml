@@ -39,19 +39,26 @@
       <artifactId>protobuf-java</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
+      <artifactId>praetor-test-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-testCompile</id>
+            <!-- The tests of the gRPC services use these fixtures too. -->
+            <id>fixtures</id>
+            <phase>package</phase>
             <configuration>
-              <compileSourceRoots combine.children="append">
-                <root>${maven.multiModuleProjectDirectory}/grpc/fixtures/src/test/java</root>
-              </compileSourceRoots>
+              <includes>
+                <include>dev/praetor/grpc/support/Grpc*</include>
+              </includes>
             </configuration>
           </execution>
         </executions>

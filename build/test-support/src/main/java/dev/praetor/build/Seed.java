@@ -1,6 +1,6 @@
 package dev.praetor.build;
 
-/** The seed of every fuzzer, generator and simulation: {@code -Dpraetor.seed}, which CI derives from the commit. */
+/** The seed of every fuzzer, generator and simulation: {@code -Dpraetor.seed}, or 1. */
 public final class Seed {
 
     /** Printed once per test process. */

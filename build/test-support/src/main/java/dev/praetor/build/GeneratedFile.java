@@ -1,5 +1,6 @@
 package dev.praetor.build;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class GeneratedFile {
     public static Path root() {
         Path directory = Path.of("").toAbsolutePath();
         while (!Files.isDirectory(directory.resolve(".mvn"))) {
-            directory = directory.getParent();
+            directory = requireNonNull(directory.getParent(), "the working directory is outside the checkout");
         }
         return directory;
     }

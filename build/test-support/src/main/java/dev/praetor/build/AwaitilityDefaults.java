@@ -6,8 +6,8 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Raises Awaitility's default timeout of 10 seconds, which a busy machine can exceed. The root pom compiles this class
- * into the tests of every module, and JUnit loads it as a service.
+ * Raises Awaitility's default timeout of 10 seconds, which a busy machine can exceed. JUnit loads this class as a
+ * service in every module.
  */
 public final class AwaitilityDefaults implements BeforeAllCallback {
 
