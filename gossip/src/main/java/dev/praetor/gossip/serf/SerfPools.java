@@ -16,7 +16,6 @@ import dev.praetor.gossip.transport.TunneledTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.SplittableRandom;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -101,7 +100,7 @@ public final class SerfPools {
                             new MemberlistMetrics(metrics, settings.network())),
                     new Member(serf.name(), memberlist.advertised(), serf.tags(), MemberStatus.ALIVE, VERSIONS));
             pool.start();
-            awaitTasks(thread);
+            thread.awaitSubmitted();
             return pool;
         } catch (IOException | RuntimeException cause) {
             transport.close();
@@ -122,19 +121,6 @@ public final class SerfPools {
                 settings.security(),
                 settings.compression(),
                 settings.logger());
-    }
-
-    /** Waits until all submitted tasks have run. */
-    private static void awaitTasks(SingleThread thread) {
-        CountDownLatch done = new CountDownLatch(1);
-        thread.execute(done::countDown);
-        try {
-            if (!done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IllegalStateException("timed out waiting for the gossip pool to start");
-            }
-        } catch (InterruptedException cause) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Stops the thread and waits for pending disk writes. */

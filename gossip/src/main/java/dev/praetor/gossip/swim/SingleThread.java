@@ -3,6 +3,7 @@ package dev.praetor.gossip.swim;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -46,6 +47,18 @@ public final class SingleThread implements PoolThread, AutoCloseable {
         } catch (RejectedExecutionException stopped) {
             LOG.trace("dropped a timer because the pool is closed", stopped);
             return () -> {};
+        }
+    }
+
+    /**
+     * Waits until the tasks submitted so far have run, or returns at once if the thread is closed. There is no deadline,
+     * because a starved process can take any time. Must not be called from a task.
+     */
+    public void awaitSubmitted() {
+        try {
+            CompletableFuture.runAsync(() -> {}, executor).join();
+        } catch (RejectedExecutionException stopped) {
+            LOG.trace("no tasks to wait for because the pool is closed", stopped);
         }
     }
 

@@ -56,6 +56,18 @@ final class SingleThreadTest {
     }
 
     @Test
+    void awaitsSubmittedTasksUnlessClosed() {
+        SingleThread thread = new SingleThread("pool");
+        for (int task = 0; task < 10_000; task++) {
+            thread.execute(() -> ran.add("task"));
+        }
+        thread.awaitSubmitted();
+        assertThat(ran).hasSize(10_000);
+        thread.close();
+        thread.awaitSubmitted();
+    }
+
+    @Test
     void dropsTasksAfterClose() {
         SingleThread thread = new SingleThread("pool");
         thread.execute(() -> ran.add("before"));
