@@ -5,10 +5,10 @@ import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.HttpKeys;
-import dev.praetor.agent.http.AddressRange;
 import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.HttpTimeouts;
 import dev.praetor.agent.http.Response;
+import dev.praetor.base.socket.Subnet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class HttpSettingsFactory {
                         .map(each -> new Response.Header(each.getKey(), each.getValue()))
                         .toList(),
                 http.blockEndpoints(),
-                http.allowWriteFrom().stream().map(AddressRange::parse).toList(),
+                http.allowWriteFrom().stream().map(Subnet::of).toList(),
                 http.maxHeaderBytes(),
                 http.useCache(),
                 http.discoveryMaxStale(),

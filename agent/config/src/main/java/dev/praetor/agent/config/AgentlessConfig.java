@@ -2,6 +2,7 @@ package dev.praetor.agent.config;
 
 import dev.praetor.agent.config.key.AgentlessKeys;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.socket.Subnet;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class AgentlessConfig {
             throw new ConfigException("agentless.max_checks must be at least 1, but is " + agentless.maxChecks());
         }
         for (String network : config.settings().get(AgentlessKeys.CHECK_CIDRS)) {
-            if (!Cidr.isValid(network)) {
+            if (Subnet.parse(network) == null) {
                 throw new ConfigException("agentless.check_cidrs has the invalid network " + GoQuote.quote(network)
                         + "; use CIDR notation, such as 10.0.0.0/8");
             }

@@ -13,6 +13,7 @@ import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.socket.Subnet;
 import dev.praetor.model.catalog.Locality;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.operator.AutopilotConfig;
@@ -138,7 +139,7 @@ final class ConfigBuilder {
 
     private void checkAllowedCidrs(Key<List<String>> key) throws ConfigException {
         List<String> invalid = settings.get(key).stream()
-                .filter(each -> !Cidr.isValid(each))
+                .filter(each -> Subnet.parse(each) == null)
                 .map(each -> "invalid cidr: " + each)
                 .toList();
         if (!invalid.isEmpty()) {

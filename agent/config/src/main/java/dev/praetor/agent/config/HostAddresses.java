@@ -3,7 +3,7 @@ package dev.praetor.agent.config;
 import dev.praetor.agent.config.template.InterfaceAddress;
 import dev.praetor.agent.config.template.InterfaceFlag;
 import dev.praetor.agent.config.template.LocalHost;
-import dev.praetor.agent.config.template.Subnet;
+import dev.praetor.agent.config.template.IpPrefix;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
@@ -65,7 +65,7 @@ public record HostAddresses(LocalHost machine) {
         return activeAddresses().stream()
                 .filter(filter)
                 .map(InterfaceAddress::subnet)
-                .map(Subnet::address)
+                .map(IpPrefix::address)
                 .toList();
     }
 

@@ -1,6 +1,8 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.base.go.GoAddress;
 import io.netty.util.NetUtil;
+import java.net.Inet4Address;
 
 /** Validates IP address literals. Host names are rejected. */
 final class Ip {
@@ -26,16 +28,7 @@ final class Ip {
 
     /** Returns whether the address is IPv4-mapped, such as {@code ::ffff:1.2.3.4}. */
     private static boolean isMapped(String text) {
-        byte[] address = isIpv6Literal(text) ? NetUtil.createByteArrayFromIpAddressString(text) : null;
-        if (address == null || address.length != 16 || address[10] != -1 || address[11] != -1) {
-            return false;
-        }
-        for (int i = 0; i < 10; i++) {
-            if (address[i] != 0) {
-                return false;
-            }
-        }
-        return true;
+        return isIpv6Literal(text) && GoAddress.parse(text) instanceof Inet4Address;
     }
 
     /** Returns whether the address is the wildcard address. */

@@ -1,5 +1,6 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.socket.Subnet;
 import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record HttpSettings(
         List<Response.Header> responseHeaders,
         List<String> blockEndpoints,
-        List<AddressRange> allowWriteFrom,
+        List<Subnet> allowWriteFrom,
         int maxHeaderBytes,
         boolean useCache,
         Duration discoveryMaxStale,

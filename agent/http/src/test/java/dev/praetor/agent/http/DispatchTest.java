@@ -2,6 +2,7 @@ package dev.praetor.agent.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.socket.Subnet;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -209,7 +210,7 @@ class DispatchTest {
         HttpSettings settings = new HttpSettings(
                 List.of(new Response.Header("X-Mine", "yes")),
                 List.of("/v1/exact"),
-                List.of(AddressRange.parse("10.99.0.0/16")),
+                List.of(Subnet.of("10.99.0.0/16")),
                 0,
                 true,
                 defaults.discoveryMaxStale(),

@@ -3,6 +3,7 @@ package dev.praetor.agent.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.socket.Subnet;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -90,7 +91,7 @@ final class UnixSocketTest {
         server.reload(new HttpSettings(
                 List.of(),
                 List.of(),
-                List.of(AddressRange.parse("127.0.0.0/8")),
+                List.of(Subnet.of("127.0.0.0/8")),
                 0,
                 true,
                 defaults.discoveryMaxStale(),

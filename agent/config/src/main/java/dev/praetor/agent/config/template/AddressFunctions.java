@@ -154,7 +154,7 @@ final class AddressFunctions {
         return new Addresses(List.copyOf(changed));
     }
 
-    private static Subnet math(String kind, String value, Subnet subnet) throws TemplateException {
+    private static IpPrefix math(String kind, String value, IpPrefix subnet) throws TemplateException {
         boolean mask = kind.equals("mask");
         if (!mask && !kind.equals("address") && !kind.equals("network")) {
             throw new TemplateException("unsupported math operation: " + GoQuote.quote(kind));

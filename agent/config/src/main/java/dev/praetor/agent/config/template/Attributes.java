@@ -11,7 +11,7 @@ final class Attributes {
     private Attributes() {}
 
     static String of(InterfaceAddress address, String name) throws TemplateException {
-        Subnet subnet = address.subnet();
+        IpPrefix subnet = address.subnet();
         return switch (name.toLowerCase(Locale.ROOT)) {
             case "name" -> address.interfaceName();
             case "flags" -> address.flagsText();
@@ -32,11 +32,11 @@ final class Attributes {
         };
     }
 
-    static String type(Subnet subnet) {
+    static String type(IpPrefix subnet) {
         return subnet.isIpv4() ? "IPv4" : "IPv6";
     }
 
-    private static String ofVersion(Subnet subnet, String name) throws TemplateException {
+    private static String ofVersion(IpPrefix subnet, String name) throws TemplateException {
         String lower = name.toLowerCase(Locale.ROOT);
         if (subnet.isIpv4() && lower.equals("broadcast")) {
             return subnet.last().address();
@@ -47,7 +47,7 @@ final class Attributes {
         throw new TemplateException("unsupported attribute name " + GoQuote.quote(lower));
     }
 
-    private static String padded(Subnet subnet, int radix, int length) {
+    private static String padded(IpPrefix subnet, int radix, int length) {
         String digits = subnet.value().toString(radix);
         return "0".repeat(length - digits.length()) + digits;
     }

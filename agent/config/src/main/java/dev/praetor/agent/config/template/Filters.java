@@ -91,7 +91,7 @@ final class Filters {
     private static List<Predicate<InterfaceAddress>> networks(String argument) throws TemplateException {
         List<Predicate<InterfaceAddress>> all = new ArrayList<>();
         for (String text : argument.split("\\|", -1)) {
-            Subnet network = Subnet.parse(text);
+            IpPrefix network = IpPrefix.parse(text);
             if (network == null) {
                 throw new TemplateException(
                         "unable to create an IP address from " + GoQuote.quote(text) + ": invalid IPAddr " + text);

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 final class FlagFilter implements Predicate<InterfaceAddress> {
 
     private final Set<InterfaceFlag> flags = EnumSet.noneOf(InterfaceFlag.class);
-    private final List<Predicate<Subnet>> properties = new ArrayList<>();
+    private final List<Predicate<IpPrefix>> properties = new ArrayList<>();
     private boolean checksInterfaceFlags;
 
     FlagFilter(SpecialNetworks special, String names) throws TemplateException {

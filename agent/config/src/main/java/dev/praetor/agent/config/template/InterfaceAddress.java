@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** One address of an interface. Immutable. */
-public record InterfaceAddress(String interfaceName, Set<InterfaceFlag> flags, Subnet subnet) {
+public record InterfaceAddress(String interfaceName, Set<InterfaceFlag> flags, IpPrefix subnet) {
 
     /** The flags as Go writes them: {@code up|broadcast|multicast}. */
     String flagsText() {

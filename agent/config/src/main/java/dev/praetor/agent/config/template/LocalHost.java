@@ -47,7 +47,7 @@ public record LocalHost(List<InterfaceAddress> addresses, String defaultInterfac
         List<InterfaceAddress> ipv4 = new ArrayList<>();
         List<InterfaceAddress> ipv6 = new ArrayList<>();
         for (java.net.InterfaceAddress each : networkInterface.getInterfaceAddresses()) {
-            Subnet subnet = Subnet.of(each.getAddress(), each.getNetworkPrefixLength());
+            IpPrefix subnet = IpPrefix.of(each.getAddress(), each.getNetworkPrefixLength());
             (each.getAddress() instanceof Inet4Address ? ipv4 : ipv6)
                     .add(new InterfaceAddress(networkInterface.getName(), flags, subnet));
         }

@@ -19,7 +19,7 @@ final class SpecialNetworks {
 
     private static final String UNFORWARDED = "unforwarded";
 
-    private final Map<String, List<Subnet>> byRfc = new HashMap<>();
+    private final Map<String, List<IpPrefix>> byRfc = new HashMap<>();
 
     private SpecialNetworks() {}
 
@@ -39,9 +39,9 @@ final class SpecialNetworks {
 
     private void add(String line) {
         String[] words = line.split(" ", -1);
-        List<Subnet> subnets = new ArrayList<>();
+        List<IpPrefix> subnets = new ArrayList<>();
         for (int i = 1; i < words.length; i++) {
-            Subnet subnet = Subnet.parse(words[i]);
+            IpPrefix subnet = IpPrefix.parse(words[i]);
             if (subnet == null) {
                 throw new IllegalStateException("special-networks.txt: " + words[i] + " is not a valid network");
             }
@@ -55,16 +55,16 @@ final class SpecialNetworks {
     }
 
     /** Returns whether one of an RFC's networks contains the entire subnet. */
-    boolean contains(String rfc, Subnet subnet) {
+    boolean contains(String rfc, IpPrefix subnet) {
         return byRfc.getOrDefault(rfc, List.of()).stream().anyMatch(network -> network.contains(subnet));
     }
 
-    boolean isPrivate(Subnet subnet) {
+    boolean isPrivate(IpPrefix subnet) {
         return contains(PRIVATE, subnet);
     }
 
     /** Returns whether routers forward packets to this address. */
-    boolean isForwardable(Subnet subnet) {
+    boolean isForwardable(IpPrefix subnet) {
         return !contains(UNFORWARDED, subnet);
     }
 }

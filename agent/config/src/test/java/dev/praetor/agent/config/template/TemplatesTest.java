@@ -40,7 +40,7 @@ class TemplatesTest {
             "eth0");
 
     private static InterfaceAddress address(String name, Set<InterfaceFlag> flags, String subnet) {
-        return new InterfaceAddress(name, flags, Objects.requireNonNull(Subnet.parse(subnet)));
+        return new InterfaceAddress(name, flags, Objects.requireNonNull(IpPrefix.parse(subnet)));
     }
 
     static List<String> responses() throws IOException {

@@ -1,36 +1,34 @@
 package dev.praetor.agent.config.template;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.socket.Subnet;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An IP address with a prefix length, such as {@code 10.0.0.5/24}. Immutable.
+ * An IP address with a prefix length, such as {@code 10.0.0.5/24}, and the arithmetic that templates do on it.
  *
  * @param value the address as a number
  * @param width the address size in bits: 32 or 128
  * @param prefix the prefix length in bits
  */
-public record Subnet(BigInteger value, int width, int prefix) {
+public record IpPrefix(BigInteger value, int width, int prefix) {
 
-    public static Subnet of(InetAddress address, int prefix) {
+    public static IpPrefix of(InetAddress address, int prefix) {
         byte[] bytes = address.getAddress();
-        return new Subnet(new BigInteger(1, bytes), bytes.length * 8, prefix);
+        return new IpPrefix(new BigInteger(1, bytes), bytes.length * 8, prefix);
     }
 
     /** Parses {@code 10.0.0.0/8} or {@code 10.0.0.5}. Returns {@code null} if the string is invalid. */
-    static @Nullable Subnet parse(String text) {
-        int slash = text.indexOf('/');
-        InetAddress address = GoAddress.parse(slash < 0 ? text : text.substring(0, slash));
-        if (address == null) {
-            return null;
+    static @Nullable IpPrefix parse(String text) {
+        InetAddress host = GoAddress.parse(text);
+        if (host != null) {
+            return of(host, host.getAddress().length * 8);
         }
-        int width = address.getAddress().length * 8;
-        String bits = slash < 0 ? Integer.toString(width) : text.substring(slash + 1);
-        boolean number = !bits.isEmpty() && bits.length() <= 3 && bits.chars().allMatch(c -> c >= '0' && c <= '9');
-        return number && Integer.parseInt(bits) <= width ? of(address, Integer.parseInt(bits)) : null;
+        Subnet subnet = Subnet.parse(text);
+        return subnet == null ? null : of(subnet.address(), subnet.bits());
     }
 
     boolean isIpv4() {
@@ -43,27 +41,27 @@ public record Subnet(BigInteger value, int width, int prefix) {
     }
 
     /** The first address of the network. */
-    Subnet first() {
+    IpPrefix first() {
         return with(value.andNot(hostMask()));
     }
 
     /** The last address of the network, which is the broadcast address in IPv4. */
-    Subnet last() {
+    IpPrefix last() {
         return with(value.or(hostMask()));
     }
 
     /** The first host address. */
-    Subnet firstUsable() {
+    IpPrefix firstUsable() {
         return isIpv4() && prefix < 31 ? with(first().value.add(BigInteger.ONE)) : first();
     }
 
     /** The last host address. */
-    Subnet lastUsable() {
+    IpPrefix lastUsable() {
         return isIpv4() && prefix < 31 ? with(last().value.subtract(BigInteger.ONE)) : last();
     }
 
     /** The netmask, such as {@code 255.255.255.0}. */
-    Subnet mask() {
+    IpPrefix mask() {
         return with(BigInteger.ONE.shiftLeft(width).subtract(BigInteger.ONE).andNot(hostMask()));
     }
 
@@ -73,29 +71,29 @@ public record Subnet(BigInteger value, int width, int prefix) {
     }
 
     /** Returns whether this network contains all of another network. */
-    boolean contains(Subnet other) {
+    boolean contains(IpPrefix other) {
         return width == other.width
                 && first().value.compareTo(other.first().value) <= 0
                 && last().value.compareTo(other.last().value) >= 0;
     }
 
     /** Adds an offset to the address, wrapping around the address space. */
-    Subnet plus(long offset) {
+    IpPrefix plus(long offset) {
         return with(value.add(BigInteger.valueOf(offset)).mod(BigInteger.ONE.shiftLeft(width)));
     }
 
     /** Returns the address at an offset in the network, counted from the end if negative. */
-    Subnet at(long hostIndex) {
+    IpPrefix at(long hostIndex) {
         return with(first().value.add(BigInteger.valueOf(hostIndex).and(hostMask())));
     }
 
     /** Masks the address to the given length and keeps the shorter of the two prefixes. */
-    Subnet masked(int bits) {
-        return new Subnet(new Subnet(value, width, bits).first().value, width, Math.min(prefix, bits));
+    IpPrefix masked(int bits) {
+        return new IpPrefix(new IpPrefix(value, width, bits).first().value, width, Math.min(prefix, bits));
     }
 
-    private Subnet with(BigInteger changed) {
-        return new Subnet(changed, width, prefix);
+    private IpPrefix with(BigInteger changed) {
+        return new IpPrefix(changed, width, prefix);
     }
 
     /** Returns the address in network byte order. */
