@@ -1,5 +1,7 @@
 package dev.praetor.check;
 
+import dev.praetor.model.catalog.HealthCheck;
+
 /**
  * The result of one check run.
  *
@@ -7,28 +9,24 @@ package dev.praetor.check;
  */
 public record CheckResult(String status, String output, boolean inconclusive) {
 
-    public static final String PASSING = "passing";
-    public static final String WARNING = "warning";
-    public static final String CRITICAL = "critical";
-
     public CheckResult(String status, String output) {
         this(status, output, false);
     }
 
     /** Returns a critical result for a probe that the server could not or would not send. */
     public static CheckResult notSent(String output) {
-        return new CheckResult(CRITICAL, output, true);
+        return new CheckResult(HealthCheck.CRITICAL, output, true);
     }
 
     public static CheckResult passing(String output) {
-        return new CheckResult(PASSING, output);
+        return new CheckResult(HealthCheck.PASSING, output);
     }
 
     public static CheckResult warning(String output) {
-        return new CheckResult(WARNING, output);
+        return new CheckResult(HealthCheck.WARNING, output);
     }
 
     public static CheckResult critical(String output) {
-        return new CheckResult(CRITICAL, output);
+        return new CheckResult(HealthCheck.CRITICAL, output);
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.check;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.catalog.HealthCheck;
 import java.net.MalformedURLException;
 import java.time.Duration;
 import java.util.Set;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Validates check definitions with Consul's messages (semantics.md A.4). Pure. */
 public final class CheckRules {
 
-    private static final Set<String> STATUSES = Set.of("passing", "warning", "critical");
+    private static final Set<String> STATUSES = Set.of(HealthCheck.PASSING, HealthCheck.WARNING, HealthCheck.CRITICAL);
     private static final Set<String> ROLES = Set.of("", "primary", "replica");
 
     private CheckRules() {}

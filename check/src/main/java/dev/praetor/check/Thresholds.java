@@ -1,5 +1,6 @@
 package dev.praetor.check;
 
+import dev.praetor.model.catalog.HealthCheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +35,8 @@ public final class Thresholds {
     public static Thresholds resuming(Probe probe, String status) {
         Thresholds thresholds = new Thresholds(probe);
         if (!status.isEmpty()) {
-            thresholds.successes = status.equals(CheckResult.PASSING) ? thresholds.successes : 0;
-            thresholds.failures = status.equals(CheckResult.CRITICAL) ? thresholds.failures : 0;
+            thresholds.successes = status.equals(HealthCheck.PASSING) ? thresholds.successes : 0;
+            thresholds.failures = status.equals(HealthCheck.CRITICAL) ? thresholds.failures : 0;
         }
         return thresholds;
     }
@@ -43,7 +44,7 @@ public final class Thresholds {
     /** Records a result and returns the new status, or {@code null} to keep the current status. */
     @Nullable
     public String update(String status) {
-        if (status.equals(CheckResult.CRITICAL)) {
+        if (status.equals(HealthCheck.CRITICAL)) {
             return recordFailure();
         }
         failures = 0;
@@ -55,8 +56,8 @@ public final class Thresholds {
         successes = 0;
         failures = Math.min(failures, Integer.MAX_VALUE - 1) + 1;
         if (failures >= failuresBeforeCritical) {
-            return CheckResult.CRITICAL;
+            return HealthCheck.CRITICAL;
         }
-        return failures >= failuresBeforeWarning ? CheckResult.WARNING : null;
+        return failures >= failuresBeforeWarning ? HealthCheck.WARNING : null;
     }
 }

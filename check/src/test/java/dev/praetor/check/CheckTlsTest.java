@@ -7,6 +7,7 @@ import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsContexts;
+import dev.praetor.model.catalog.HealthCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -98,7 +99,7 @@ class CheckTlsTest {
     @Test
     void presentsTheCertificateWithSkipVerify() {
         CheckTls tls = CheckTls.of(agentIdentity, List.of(otherCa.certificate()), VERSIONS);
-        assertThat(http(tls, ",\"TLSSkipVerify\":true").status()).isEqualTo(CheckResult.PASSING);
+        assertThat(http(tls, ",\"TLSSkipVerify\":true").status()).isEqualTo(HealthCheck.PASSING);
         String unknown = "tls: failed to verify certificate: x509: certificate signed by unknown authority (possibly"
                 + " because of \"x509: ECDSA verification failure\" while trying to verify candidate authority"
                 + " certificate \"authority\")";
@@ -109,7 +110,7 @@ class CheckTlsTest {
     @Test
     void failsWithoutARequiredClientCertificate() {
         CheckTls anonymous = CheckTls.of(null, List.of(ca.certificate()), VERSIONS);
-        assertThat(http(anonymous, "").status()).isEqualTo(CheckResult.CRITICAL);
+        assertThat(http(anonymous, "").status()).isEqualTo(HealthCheck.CRITICAL);
     }
 
     @Test
@@ -130,6 +131,6 @@ class CheckTlsTest {
                         "Get \"https://" + base + "/\": remote error: tls: protocol version not supported"));
         assertThat(http(CheckTls.of(agentIdentity, List.of(ca.certificate()), VERSIONS), "")
                         .status())
-                .isEqualTo(CheckResult.PASSING);
+                .isEqualTo(HealthCheck.PASSING);
     }
 }

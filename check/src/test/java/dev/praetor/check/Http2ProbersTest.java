@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.build.Seed;
 import dev.praetor.grpc.http2.BlockingClient;
+import dev.praetor.model.catalog.HealthCheck;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -79,7 +80,7 @@ class Http2ProbersTest {
             String target = server.address() + "/shop.Cart";
             assertThat(grpc(target)).isEqualTo(CheckResult.passing("gRPC check " + target + ": success"));
             assertThat(server.bodies.take()).isEqualTo("\0\0\0\0\013\n\tshop.Cart");
-            assertThat(grpc(server.address()).status()).isEqualTo(CheckResult.PASSING);
+            assertThat(grpc(server.address()).status()).isEqualTo(HealthCheck.PASSING);
             assertThat(server.bodies.take()).isEqualTo("\0\0\0\0\0");
         }
     }

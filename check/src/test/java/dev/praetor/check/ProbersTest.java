@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.model.catalog.HealthCheck;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -216,7 +217,7 @@ class ProbersTest {
                         "Get \"" + outside + "\": proxyconnect tcp: dial tcp 127.0.0.1:1: connect: connection refused");
         assertThat(viaProxy("HTTP_PROXY", "127.0.0.1:1", "http://" + base + "/ok")
                         .status())
-                .isEqualTo(CheckResult.PASSING);
+                .isEqualTo(HealthCheck.PASSING);
     }
 
     private CheckResult tcp(String address) {
@@ -274,7 +275,7 @@ class ProbersTest {
 
     @Test
     void toleratesCommandsThatSignalTheirGroupOrLeaveChildren() throws InterruptedException {
-        assertThat(script("\"sh\",\"-c\",\"kill 0; sleep 60\"").status()).isEqualTo(CheckResult.CRITICAL);
+        assertThat(script("\"sh\",\"-c\",\"kill 0; sleep 60\"").status()).isEqualTo(HealthCheck.CRITICAL);
         assertThat(script("\"sh\",\"-c\",\"echo up; sleep 600 & exit 0\"")).isEqualTo(CheckResult.passing("up\n"));
     }
 }

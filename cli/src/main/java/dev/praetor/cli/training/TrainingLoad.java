@@ -3,6 +3,7 @@ package dev.praetor.cli.training;
 import dev.praetor.base.http.OpenResponse;
 import dev.praetor.base.http.ResponseLimits;
 import dev.praetor.cli.client.AgentResponse;
+import dev.praetor.model.catalog.HealthCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -105,7 +106,7 @@ final class TrainingLoad {
         } else if (percentile < 90) {
             return put(key, random.nextLong() + VALUE);
         } else if (percentile < 99) {
-            String check = check(node, service, random.nextBoolean() ? "passing" : "critical");
+            String check = check(node, service, random.nextBoolean() ? HealthCheck.PASSING : HealthCheck.CRITICAL);
             return put("catalog/register", """
                 {"Node":"node-%d","SkipNodeUpdate":true,"Check":%s}\
                 """.formatted(node, check));
@@ -124,7 +125,7 @@ final class TrainingLoad {
                 {"Service":{"Verb":"set","Node":"node-%d","Service":
                   {"ID":"instance-%d","Service":"service-%d","Port":80,"Tags":["a","b"],"Meta":{"version":"1"}}}},
                 {"Check":{"Verb":"set","Check":%s}}\
-                """.formatted(node, service, service, check(node, service, "passing")));
+                """.formatted(node, service, service, check(node, service, HealthCheck.PASSING)));
         }
         for (int key = 0; key < KEYS_PER_NODE; key++) {
             operations.add("""

@@ -103,10 +103,10 @@ public record Instance(
     private static Health health(@Nullable List<HealthCheck> checks) {
         Health worst = Health.PASSING;
         for (HealthCheck check : Objects.requireNonNullElse(checks, List.<HealthCheck>of())) {
-            if (check.status().equals("critical")) {
+            if (check.isCritical()) {
                 return Health.CRITICAL;
             }
-            if (!check.status().equals("passing")) {
+            if (!check.isPassing()) {
                 worst = Health.WARNING;
             }
         }

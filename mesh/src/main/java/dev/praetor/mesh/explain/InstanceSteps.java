@@ -159,8 +159,8 @@ final class InstanceSteps {
     private static String cause(CheckServiceNode node) {
         return Stream.ofNullable(node.checks())
                 .flatMap(List::stream)
-                .filter(check -> !check.status().equals("passing"))
-                .min(Comparator.comparing((HealthCheck check) -> !check.status().equals("critical")))
+                .filter(check -> !check.isPassing())
+                .min(Comparator.comparing((HealthCheck check) -> !check.isCritical()))
                 .map(check -> "check " + GoQuote.quote(check.name()) + " is " + check.status())
                 .orElse("weight 0");
     }

@@ -43,6 +43,21 @@ public record HealthCheck(
         @NotFilterable HealthCheckDefinition definition,
         @Inline RaftIndex raftIndex) {
 
+    public static final String PASSING = "passing";
+    public static final String WARNING = "warning";
+    public static final String CRITICAL = "critical";
+
+    /** A status that only summaries report. The check that marks maintenance is itself {@link #CRITICAL}. */
+    public static final String MAINTENANCE = "maintenance";
+
     /** The ID of the node check that reflects whether the node's agent is alive in gossip. */
     public static final String SERF_HEALTH = "serfHealth";
+
+    public boolean isPassing() {
+        return status.equals(PASSING);
+    }
+
+    public boolean isCritical() {
+        return status.equals(CRITICAL);
+    }
 }

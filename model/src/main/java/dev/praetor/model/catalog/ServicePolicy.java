@@ -73,7 +73,7 @@ public final class ServicePolicy {
 
     /** Returns whether a stored check shows that flap damping holds it critical. */
     public static boolean isHeld(HealthCheck check) {
-        return check.status().equals("critical") && check.output().startsWith(FLAPPING);
+        return check.isCritical() && check.output().startsWith(FLAPPING);
     }
 
     /** Returns whether a check is the marker of node or service maintenance, to which neither policy applies. */

@@ -85,7 +85,7 @@ record Growth(long bytes, Kind kind) {
             case Mark _, Extinction _, Counter _, Tombstone _ -> true;
             case HealthCheck after
             when change.before() instanceof HealthCheck before ->
-                after.status().length() <= "maintenance".length()
+                after.status().length() <= HealthCheck.MAINTENANCE.length()
                         && HeapSize.growth(definition(before), definition(after)) <= 0;
             case null, default -> HeapSize.growth(change.before(), change.after()) <= 0;
         };

@@ -120,7 +120,7 @@ final class TrackedCheck {
         hasService = !row.serviceId().isEmpty();
         if (!ServicePolicy.isHeld(row) && !row.status().equals(status)) {
             ttlExpired = hasTtl()
-                    && row.status().equals(CheckResult.CRITICAL)
+                    && row.isCritical()
                     && row.output().startsWith(TTL_EXPIRED);
             set(row.status(), row.output(), ttlExpired, now);
             output.share(row.output());
@@ -155,7 +155,7 @@ final class TrackedCheck {
             return false;
         }
         ttlExpired = true;
-        set(CheckResult.CRITICAL, discardOutput ? "" : expiryOutput(), true, now);
+        set(HealthCheck.CRITICAL, discardOutput ? "" : expiryOutput(), true, now);
         return true;
     }
 
@@ -169,7 +169,7 @@ final class TrackedCheck {
     }
 
     private boolean set(String newStatus, String newOutput, boolean isEvidence, long now) {
-        if (!isEvidence || !newStatus.equals(CheckResult.CRITICAL)) {
+        if (!isEvidence || !newStatus.equals(HealthCheck.CRITICAL)) {
             leaseStartedAt = NEVER;
         } else if (leaseStartedAt == NEVER) {
             leaseStartedAt = now;

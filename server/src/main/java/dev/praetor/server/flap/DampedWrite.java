@@ -70,7 +70,7 @@ final class DampedWrite {
         if (after.held()) {
             holds = true;
             row = HealthCheckBuilder.from(report)
-                    .status("critical")
+                    .status(HealthCheck.CRITICAL)
                     .output(before.held() ? shown.output() : heldOutput(report, window))
                     .build();
         }

@@ -45,7 +45,7 @@ public final class FlapDamper extends ForwardingConsensus {
     private static final int MAX_EXPIRIES_PER_SWEEP = 1_024;
 
     private static final HeldReports.Report UNKNOWN_REPORT =
-            new HeldReports.Report("critical", "The flap hold has ended; waiting for the next report");
+            new HeldReports.Report(HealthCheck.CRITICAL, "The flap hold has ended; waiting for the next report");
 
     private final Schema schema;
     private final Clock clock;
@@ -206,7 +206,7 @@ public final class FlapDamper extends ForwardingConsensus {
         StateSnapshot state = snapshot();
         HeldReports.keys(state).forEach(table::addVoid);
         // Earlier releases stored no reports.
-        new ListChecksInState("critical", Map.of())
+        new ListChecksInState(HealthCheck.CRITICAL, Map.of())
                 .run(state).value().stream()
                         .filter(DampedWrite::isHeldRow)
                         .map(CheckKey::of)

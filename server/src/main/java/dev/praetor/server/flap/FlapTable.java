@@ -95,7 +95,7 @@ final class FlapTable {
 
     /** The catalog stores an empty status as critical. */
     static boolean isCritical(HealthCheck check) {
-        return check.status().isEmpty() || check.status().equals("critical");
+        return check.status().isEmpty() || check.isCritical();
     }
 
     static String shorten(String text) {

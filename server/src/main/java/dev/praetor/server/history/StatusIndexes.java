@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatusIndexes {
 
-    static final String PASSING = "passing";
-
     private final Map<String, CheckStatus> statuses = new HashMap<>();
 
     /** The index of the last state seen. */
@@ -67,7 +65,7 @@ final class StatusIndexes {
     private void changed(Change<HealthCheck> change, @Unsigned long commandIndex) {
         HealthCheck before = change.before();
         HealthCheck after = change.after();
-        if (after == null || after.status().equals(PASSING)) {
+        if (after == null || after.isPassing()) {
             HealthCheck changedCheck = after == null ? before : after;
             if (changedCheck != null) {
                 statuses.remove(key(changedCheck.node(), changedCheck.checkId()));

@@ -36,8 +36,6 @@ record MemberEntry(
         String address,
         @Nullable NodeService service) {
 
-    private static final String PASSING = "passing";
-    private static final String CRITICAL = "critical";
     private static final String ALIVE = "Agent alive and reachable";
     private static final String FAILED = "Agent not live or unreachable";
     private static final String CONSUL = "consul";
@@ -102,13 +100,13 @@ record MemberEntry(
 
     private boolean isPassingIn(StateSnapshot state) {
         HealthCheck check = serfHealth(state);
-        return check != null && check.status().equals(PASSING) && check.output().equals(ALIVE);
+        return check != null && check.isPassing() && check.output().equals(ALIVE);
     }
 
     /** Returns whether the catalog already shows the member as failed. */
     boolean isFailedIn(StateSnapshot state) {
         HealthCheck check = serfHealth(state);
-        return check != null && check.status().equals(CRITICAL);
+        return check != null && check.isCritical();
     }
 
     private @Nullable HealthCheck serfHealth(StateSnapshot state) {
@@ -138,7 +136,7 @@ record MemberEntry(
      * tagged addresses, metadata and locality.
      */
     RegisterRequest registerAlive(StateSnapshot state) {
-        RegisterRequestBuilder request = registration(PASSING, ALIVE).service(service);
+        RegisterRequestBuilder request = registration(HealthCheck.PASSING, ALIVE).service(service);
         Node registered = CatalogReads.node(state, node);
         if (registered != null && !isSameNode(registered)) {
             request.taggedAddresses(registered.taggedAddresses())
@@ -150,7 +148,7 @@ record MemberEntry(
     }
 
     RegisterRequest registerFailed() {
-        return registration(CRITICAL, FAILED).build();
+        return registration(HealthCheck.CRITICAL, FAILED).build();
     }
 
     private RegisterRequestBuilder registration(String status, String output) {

@@ -89,7 +89,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         }
 
         boolean isCritical() {
-            return status.isEmpty() || status.equals(CheckResult.CRITICAL);
+            return status.isEmpty() || status.equals(HealthCheck.CRITICAL);
         }
     }
 
@@ -128,7 +128,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
             updateServers();
             schedule.after(Duration.ZERO, this::tick);
         }
-        boolean isNew = row.status().equals(CheckResult.CRITICAL)
+        boolean isNew = row.isCritical()
                 && row.raftIndex().createIndex() == row.raftIndex().modifyIndex();
         Assignment check = new Assignment(key, definition, version, isNew ? "" : row.status());
         checks.put(key, check);
@@ -247,7 +247,7 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         Order opinion = check.secondOpinion;
         if (opinion != null && opinion.id() == report.id()) {
             onSecondOpinion(check, opinion.link(), result);
-        } else if (result.status().equals(CheckResult.PASSING) || isBetter(result.status(), check.status)) {
+        } else if (result.status().equals(HealthCheck.PASSING) || isBetter(result.status(), check.status)) {
             accept(check, result);
         } else if (check.failure == null) {
             onFailure(check, result);
@@ -262,8 +262,8 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
     private static int severity(String status) {
         return switch (status) {
-            case CheckResult.PASSING -> 0;
-            case CheckResult.WARNING -> 1;
+            case HealthCheck.PASSING -> 0;
+            case HealthCheck.WARNING -> 1;
             default -> 2;
         };
     }

@@ -9,6 +9,7 @@ import dev.praetor.check.Probe;
 import dev.praetor.check.ProbeBuilder;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.check.Thresholds;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeReport;
 import dev.praetor.state.table.HeapSize;
@@ -78,7 +79,7 @@ final class ProbeJob {
             return null;
         }
         long elapsed = nowNanos - reportedNanos;
-        boolean recheck = !status.equals(CheckResult.PASSING) && elapsed >= RECHECK_INTERVAL.toNanos();
+        boolean recheck = !status.equals(HealthCheck.PASSING) && elapsed >= RECHECK_INTERVAL.toNanos();
         boolean unchanged = status.equals(reportedStatus) && result.inconclusive() == reportedInconclusive;
         if (unchanged && elapsed < updateInterval.toNanos() && !recheck) {
             return null;

@@ -9,6 +9,7 @@ import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.Output;
 import dev.praetor.check.StoredChecks;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.probe.ProbeOrder;
 import dev.praetor.model.probe.ProbeReport;
 import dev.praetor.model.probe.ProbeReports;
@@ -106,7 +107,7 @@ final class ProbeWorker {
         if (definition == null) {
             // The second opinion moves the check to a server that can.
             unsent.put(new ProbeReport(
-                    order.id(), CheckResult.CRITICAL, "The server cannot read the check's definition", true));
+                    order.id(), HealthCheck.CRITICAL, "The server cannot read the check's definition", true));
             return;
         }
         ProbeJob job = new ProbeJob(order, definition);

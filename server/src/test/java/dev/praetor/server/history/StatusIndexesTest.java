@@ -104,7 +104,7 @@ class StatusIndexesTest {
     private static void check(StatusIndexes indexes, Log log, boolean all, String description) {
         forEachCheck(log.machine.snapshot(), check -> {
             Long found = indexes.of(check);
-            Long expected = check.status().equals(StatusIndexes.PASSING)
+            Long expected = check.status().equals(HealthCheck.PASSING)
                     ? null
                     : log.expectedIndexes.get(check.node() + check.checkId());
             if (found != null || all) {

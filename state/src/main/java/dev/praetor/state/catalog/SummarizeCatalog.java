@@ -58,13 +58,13 @@ public record SummarizeCatalog() implements Query<CatalogSummary> {
     }
 
     private static String worst(List<HealthCheck> checks) {
-        String worst = "passing";
+        String worst = HealthCheck.PASSING;
         for (HealthCheck check : checks) {
-            if (check.status().equals("critical")) {
-                return "critical";
+            if (check.isCritical()) {
+                return HealthCheck.CRITICAL;
             }
-            if (check.status().equals("warning")) {
-                worst = "warning";
+            if (check.status().equals(HealthCheck.WARNING)) {
+                worst = HealthCheck.WARNING;
             }
         }
         return worst;
@@ -86,9 +86,9 @@ public record SummarizeCatalog() implements Query<CatalogSummary> {
         void add(String status) {
             total++;
             switch (status) {
-                case "passing" -> passing++;
-                case "warning" -> warning++;
-                case "critical" -> critical++;
+                case HealthCheck.PASSING -> passing++;
+                case HealthCheck.WARNING -> warning++;
+                case HealthCheck.CRITICAL -> critical++;
                 default -> {}
             }
         }

@@ -17,8 +17,6 @@ import dev.praetor.state.table.Transaction;
 /** Writes checks within a transaction (semantics.md rows 3.4, 3.6 and 4.6). Runs on the apply thread. */
 public final class CheckStore {
 
-    private static final String CRITICAL = "critical";
-
     private final Transaction transaction;
 
     public CheckStore(Transaction transaction) {
@@ -57,7 +55,7 @@ public final class CheckStore {
                             .raftIndex(new RaftIndex(createIndex, transaction.index()))
                             .build());
         }
-        if (stored.status().equals(CRITICAL)) {
+        if (stored.isCritical()) {
             new SessionStore(transaction).destroyForCheck(stored.node(), stored.checkId());
         }
     }
@@ -65,7 +63,7 @@ public final class CheckStore {
     private HealthCheck withDefaults(HealthCheck check) {
         HealthCheckBuilder builder = HealthCheckBuilder.from(check);
         if (check.status().isEmpty()) {
-            builder.status(CRITICAL);
+            builder.status(HealthCheck.CRITICAL);
         }
         if (!check.serviceId().isEmpty()) {
             ServiceInstance instance = CatalogReads.service(transaction, check.node(), check.serviceId());
@@ -91,7 +89,7 @@ public final class CheckStore {
      * ends. As in Consul, their modify index does not change.
      */
     public void updateSessionChecks(Session session, boolean started) {
-        String status = started ? "passing" : CRITICAL;
+        String status = started ? HealthCheck.PASSING : HealthCheck.CRITICAL;
         String output = "Session '" + session.id() + "' " + (started ? "in force" : "is invalid");
         for (HealthCheck check : CatalogReads.checks(transaction, session.node())) {
             if (!check.type().equals("session")

@@ -70,7 +70,7 @@ public final class NodeStore {
 
     private void requireUnhealthy(Node holder, Node claimant, String address) {
         HealthCheck serfHealth = CatalogReads.check(transaction, holder.node(), "serfHealth");
-        if (serfHealth == null || serfHealth.status().equals("critical")) {
+        if (serfHealth == null || serfHealth.isCritical()) {
             return;
         }
         throw new CommandRejectedException(

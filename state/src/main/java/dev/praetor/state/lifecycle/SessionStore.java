@@ -79,7 +79,7 @@ public final class SessionStore {
         if (check == null) {
             throw new CommandRejectedException("Missing check '" + checkId + "' registration");
         }
-        if (check.status().equals("critical") && !check.type().equals("session")) {
+        if (check.isCritical() && !check.type().equals("session")) {
             throw new CommandRejectedException("Check '" + checkId + "' is in critical state");
         }
     }

@@ -24,10 +24,10 @@ final class AliasRule {
                 continue;
             }
             found = true;
-            if (check.status().equals(CheckResult.CRITICAL)) {
+            if (check.isCritical()) {
                 return CheckResult.critical(failing(check));
             }
-            if (check.status().equals(CheckResult.WARNING)) {
+            if (check.status().equals(HealthCheck.WARNING)) {
                 warning = check;
             }
         }

@@ -4,6 +4,7 @@ import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.Clock;
 import dev.praetor.check.CheckResult;
+import dev.praetor.model.catalog.HealthCheck;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ final class CheckResultWriter {
 
     /** Records a result, unless the check has since been deregistered or registered again. */
     void report(LocalCheck origin, CheckResult result) {
-        if (result.status().equals(CheckResult.CRITICAL)) {
+        if (result.status().equals(HealthCheck.CRITICAL)) {
             log.atWarn().addKeyValue("check", origin.id()).log("Check is now critical");
         } else {
             log.atDebug()
@@ -65,12 +66,12 @@ final class CheckResultWriter {
             LocalCheck current = snapshot.check(origin.id());
             return current == null || !isSameRegistration(current, origin)
                     ? snapshot
-                    : snapshot.with(current.with(CheckResult.CRITICAL, reason, null));
+                    : snapshot.with(current.with(HealthCheck.CRITICAL, reason, null));
         });
     }
 
     private @Nullable Long criticalSince(LocalCheck current, String status) {
-        if (!status.equals(CheckResult.CRITICAL)) {
+        if (!status.equals(HealthCheck.CRITICAL)) {
             return null;
         }
         Long since = current.criticalSinceNanos();

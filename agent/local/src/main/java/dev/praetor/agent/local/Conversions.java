@@ -153,7 +153,7 @@ public final class Conversions {
     private static HealthCheckBuilder base(String node, CheckType type) {
         return new HealthCheckBuilder()
                 .node(node)
-                .status(type.status().isEmpty() ? "critical" : type.status())
+                .status(type.status().isEmpty() ? HealthCheck.CRITICAL : type.status())
                 .notes(type.notes());
     }
 

@@ -44,7 +44,7 @@ public final class Maintenance {
         return new HealthCheckBuilder()
                 .node(node)
                 .notes(reason.isEmpty() ? defaultReason : reason)
-                .status("critical")
+                .status(HealthCheck.CRITICAL)
                 .type(CheckKind.MAINTENANCE.apiName());
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.model.catalog.HealthCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +58,7 @@ final class Restoration {
     private LocalCheck withInitialStatus(LocalCheck check) {
         CheckState state = valid.get(check.id());
         if (state == null) {
-            return check.with("critical", "", null);
+            return check.with(HealthCheck.CRITICAL, "", null);
         }
         return check.with(state.status(), state.output(), null);
     }

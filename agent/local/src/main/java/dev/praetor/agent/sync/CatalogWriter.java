@@ -32,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class CatalogWriter {
 
-    private static final String CRITICAL = "critical";
-
     private final CatalogCalls catalog;
     private final SyncJournal journal;
     private final Requesters requesters;
@@ -202,7 +200,7 @@ final class CatalogWriter {
     }
 
     private Reply<Nothing> withdraw(HealthCheck check) {
-        if (!check.status().equals(CRITICAL) || check.serviceId().isEmpty()) {
+        if (!check.isCritical() || check.serviceId().isEmpty()) {
             return Reply.of(Nothing.INSTANCE);
         }
         return send(new SyncStep.DropService(check.serviceId())).map(done -> {

@@ -2,6 +2,7 @@ package dev.praetor.agent.cluster;
 
 import dev.praetor.base.go.GoHosts;
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.ServiceAddress;
@@ -107,7 +108,7 @@ final class GatewayLocator implements GatewayRoutes {
 
     private static boolean isCritical(CheckServiceNode gateway) {
         return gateway.checks() != null
-                && gateway.checks().stream().anyMatch(check -> check.status().equals("critical"));
+                && gateway.checks().stream().anyMatch(HealthCheck::isCritical);
     }
 
     private static @Nullable InetSocketAddress address(CheckServiceNode gateway, boolean wan) {

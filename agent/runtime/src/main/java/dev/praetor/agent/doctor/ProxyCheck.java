@@ -19,7 +19,7 @@ final class ProxyCheck {
     static List<Finding> of(List<ProxyStatus> proxies, List<HealthCheck> checks) {
         Map<String, Boolean> passing = checks.stream()
                 .collect(Collectors.toMap(
-                        HealthCheck::serviceId, check -> check.status().equals("passing"), Boolean::logicalAnd));
+                        HealthCheck::serviceId, HealthCheck::isPassing, Boolean::logicalAnd));
         List<String> stale = proxies.stream()
                 .filter(proxy -> proxy.state().equals(ProxyStatus.DISCONNECTED))
                 .map(ProxyStatus::proxyId)

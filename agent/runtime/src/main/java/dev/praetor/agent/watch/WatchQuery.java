@@ -1,5 +1,6 @@
 package dev.praetor.agent.watch;
 
+import dev.praetor.model.catalog.HealthCheck;
 import java.util.List;
 import java.util.Set;
 
@@ -13,7 +14,7 @@ import java.util.Set;
  */
 public record WatchQuery(String type, String path, List<Parameter> parameters, WatchFormat format) {
 
-    private static final Set<String> KNOWN_STATES = Set.of("any", "passing", "warning", "critical");
+    private static final Set<String> KNOWN_STATES = Set.of("any", HealthCheck.PASSING, HealthCheck.WARNING, HealthCheck.CRITICAL);
 
     /** A query parameter, which is sent even if its value is empty. */
     public record Parameter(String name, String value) {}

@@ -5,6 +5,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.Target;
 import dev.praetor.model.backup.BackupStatus;
+import dev.praetor.model.catalog.HealthCheck;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class SnapshotAgentService {
             if (!registered) {
                 register();
             }
-            put("/v1/agent/check/update/" + aliveCheck, Map.of("Status", "passing"));
+            put("/v1/agent/check/update/" + aliveCheck, Map.of("Status", HealthCheck.PASSING));
             if (statuses != null) {
                 updateSaving(statuses);
             } else if (savingRegistered) {
@@ -58,7 +59,7 @@ final class SnapshotAgentService {
 
     private void register() throws ClientException {
         Map<String, String> alive = new HashMap<>(
-                Map.of("CheckID", aliveCheck, "Name", "Consul Snapshot Agent Alive", "TTL", TTL, "Status", "passing"));
+                Map.of("CheckID", aliveCheck, "Name", "Consul Snapshot Agent Alive", "TTL", TTL, "Status", HealthCheck.PASSING));
         if (!settings.deregisterAfter().isZero()) {
             alive.put("DeregisterCriticalServiceAfter", GoDuration.format(settings.deregisterAfter()));
         }
@@ -75,7 +76,7 @@ final class SnapshotAgentService {
                 .filter(status -> !status.lastError().isEmpty())
                 .map(status -> status.destination() + ": " + status.lastError())
                 .collect(Collectors.joining("\n"));
-        String health = errors.isEmpty() ? "passing" : "critical";
+        String health = errors.isEmpty() ? HealthCheck.PASSING : HealthCheck.CRITICAL;
         if (!savingRegistered) {
             put(
                     "/v1/agent/check/register",

@@ -4,7 +4,6 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.check.CheckKind;
-import dev.praetor.check.CheckResult;
 import dev.praetor.check.CheckRules;
 import dev.praetor.check.CheckType;
 import dev.praetor.check.StoredChecks;
@@ -160,7 +159,7 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
                 row.notes(existing.notes());
             }
             return new OwnedCheck(
-                    row.status(CheckResult.CRITICAL)
+                    row.status(HealthCheck.CRITICAL)
                             .type(CheckKind.MAINTENANCE.apiName())
                             .build(),
                     "");

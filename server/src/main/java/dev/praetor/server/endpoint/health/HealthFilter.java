@@ -13,9 +13,6 @@ public enum HealthFilter {
     /** Instances whose checks are all passing (2). */
     PASSING;
 
-    private static final String PASSING_STATUS = "passing";
-    private static final String CRITICAL_STATUS = "critical";
-
     /** Decodes the wire value. Unknown values disable filtering. */
     static HealthFilter of(int number) {
         return switch (number) {
@@ -31,8 +28,8 @@ public enum HealthFilter {
         }
         for (HealthCheck check : checks) {
             boolean excluded = this == PASSING
-                    ? !check.status().equals(PASSING_STATUS)
-                    : check.status().equals(CRITICAL_STATUS);
+                    ? !check.isPassing()
+                    : check.isCritical();
             if (excluded) {
                 return false;
             }

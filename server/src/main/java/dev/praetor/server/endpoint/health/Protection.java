@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.health;
 
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.server.endpoint.Filters;
@@ -47,7 +48,7 @@ public final class Protection {
                 instance.service() != null && instance.service().kind().equals("connect-proxy");
         return instance.checks() != null
                 && instance.checks().stream()
-                        .filter(check -> check.status().equals("critical"))
+                        .filter(HealthCheck::isCritical)
                         .anyMatch(check -> ServicePolicy.isMaintenance(check)
                                 || (sidecar && check.type().equals("alias")));
     }

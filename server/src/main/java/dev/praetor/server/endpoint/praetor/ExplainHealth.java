@@ -32,8 +32,6 @@ import java.util.function.Function;
 /** Explains why a service or node is unhealthy: which checks fail, since when, and how to fix them. */
 public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, IndexedHealthExplanation> {
 
-    private static final String PASSING = "passing";
-
     private final Watches watches;
     private final CheckHistory history;
     private final Function<HealthCheck, String> probingServer;
@@ -58,7 +56,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 ? nodeChecks(request, permissions, state)
                 : serviceChecks(request, permissions, state);
         List<ExplainedCheck> explained = checks.visible().stream()
-                .filter(check -> !check.status().equals(PASSING))
+                .filter(check -> !check.isPassing())
                 .map(check -> explainCheck(check, state))
                 .toList();
         return Responses.unshared(new IndexedHealthExplanation(
@@ -114,7 +112,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 !server.isEmpty()
                         ? CheckRemedies.probedBy(server, check)
                         : CheckRemedies.of(
-                                check, serfCheck == null || serfCheck.status().equals(PASSING)),
+                                check, serfCheck == null || serfCheck.isPassing()),
                 ServicePolicy.isHeld(check),
                 server);
     }

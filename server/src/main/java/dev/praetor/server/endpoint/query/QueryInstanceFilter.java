@@ -69,7 +69,7 @@ record QueryInstanceFilter(
         return checks == null
                 || checks.stream()
                         .filter(check -> !ignoredChecks.contains(check.checkId()))
-                        .noneMatch(check -> check.status().equals("critical")
-                                || onlyPassing && !check.status().equals("passing"));
+                        .noneMatch(check -> check.isCritical()
+                                || onlyPassing && !check.isPassing());
     }
 }

@@ -245,7 +245,7 @@ public final class ServiceAnswers {
 
     private static boolean hasWarning(@Nullable List<HealthCheck> checks) {
         return checks != null
-                && checks.stream().anyMatch(check -> check.status().equals("warning"));
+                && checks.stream().anyMatch(check -> check.status().equals(HealthCheck.WARNING));
     }
 
     private static String textOf(DnsName name) {

@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.wire.JsonWriter;
 import java.time.Duration;
 import java.util.Map;
@@ -47,7 +48,7 @@ final class SelfRegistration implements AutoCloseable {
                         "TTL",
                         GoDuration.format(TTL),
                         "Status",
-                        "passing")));
+                        HealthCheck.PASSING)));
         this.definition = out.toByteArray();
     }
 

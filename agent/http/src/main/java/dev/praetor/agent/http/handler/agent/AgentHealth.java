@@ -25,9 +25,9 @@ final class AgentHealth {
 
     /** Returns the worst status, or passing if there are no checks. Maintenance outranks all others. */
     static String status(List<HealthCheck> checks) {
-        String worst = "passing";
+        String worst = HealthCheck.PASSING;
         for (HealthCheck check : checks) {
-            String status = Maintenance.isMaintenance(check.checkId()) ? "maintenance" : check.status();
+            String status = Maintenance.isMaintenance(check.checkId()) ? HealthCheck.MAINTENANCE : check.status();
             worst = worse(worst, status);
         }
         return worst;
@@ -39,17 +39,17 @@ final class AgentHealth {
 
     private static int rank(String status) {
         return switch (status) {
-            case "maintenance" -> 3;
-            case "critical" -> 2;
-            case "warning" -> 1;
+            case HealthCheck.MAINTENANCE -> 3;
+            case HealthCheck.CRITICAL -> 2;
+            case HealthCheck.WARNING -> 1;
             default -> 0;
         };
     }
 
     static int httpStatus(String status) {
         return switch (status) {
-            case "passing" -> 200;
-            case "warning" -> 429;
+            case HealthCheck.PASSING -> 200;
+            case HealthCheck.WARNING -> 429;
             default -> 503;
         };
     }
@@ -74,7 +74,7 @@ final class AgentHealth {
     /** Returns the health of one service. A missing service is critical and has no details. */
     static ServiceHealth of(@Nullable AgentService service, @Nullable List<HealthCheck> checks) {
         if (service == null || checks == null) {
-            return new ServiceHealth("critical", null, null);
+            return new ServiceHealth(HealthCheck.CRITICAL, null, null);
         }
         List<AgentCheck> agentChecks = checks.stream().map(AgentCheck::of).toList();
         return new ServiceHealth(status(checks), service, agentChecks);

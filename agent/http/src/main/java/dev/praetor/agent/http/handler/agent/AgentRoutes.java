@@ -57,13 +57,13 @@ public final class AgentRoutes {
                 .handler(AclGuard.delegating(new CheckDeregister(api)));
         routes.put("/v1/agent/check/pass/{id}", "Mark a TTL check as passing")
                 .query("note=TEXT")
-                .handler(AclGuard.delegating(new CheckStatus(api, "passing")));
+                .handler(AclGuard.delegating(new CheckStatus(api, HealthCheck.PASSING)));
         routes.put("/v1/agent/check/warn/{id}", "Mark a TTL check as warning")
                 .query("note=TEXT")
-                .handler(AclGuard.delegating(new CheckStatus(api, "warning")));
+                .handler(AclGuard.delegating(new CheckStatus(api, HealthCheck.WARNING)));
         routes.put("/v1/agent/check/fail/{id}", "Mark a TTL check as critical")
                 .query("note=TEXT")
-                .handler(AclGuard.delegating(new CheckStatus(api, "critical")));
+                .handler(AclGuard.delegating(new CheckStatus(api, HealthCheck.CRITICAL)));
         routes.put("/v1/agent/check/update/{id}", "Set a TTL check's status and output")
                 .body(CheckUpdateBody.class)
                 .handler(AclGuard.delegating(new CheckUpdate(api)));

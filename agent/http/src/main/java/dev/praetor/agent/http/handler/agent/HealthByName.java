@@ -11,6 +11,7 @@ import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.agentless.OwnedInstance;
 import dev.praetor.model.agentless.OwnedInstances;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.wire.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class HealthByName implements Handler {
                         AgentHealth.of(AgentServices.of(instance.service(), datacenter), instance.checksOrEmpty()));
             }
         }
-        String worst = instances.stream().map(ServiceHealth::aggregatedStatus).reduce("passing", AgentHealth::worse);
+        String worst = instances.stream().map(ServiceHealth::aggregatedStatus).reduce(HealthCheck.PASSING, AgentHealth::worse);
         byte[] json = encode(instances);
         if (instances.isEmpty()) {
             return AgentHealth.response(request, 404, "ServiceName " + name + " Not Found", json);

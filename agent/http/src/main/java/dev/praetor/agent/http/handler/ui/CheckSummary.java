@@ -13,7 +13,7 @@ record CheckSummary(@Key("CheckID") String checkId, String status) {
 
     static List<CheckSummary> failing(CheckServiceNode instance) {
         return Objects.requireNonNullElse(instance.checks(), List.<HealthCheck>of()).stream()
-                .filter(check -> !check.status().equals("passing"))
+                .filter(check -> !check.isPassing())
                 .map(check -> new CheckSummary(check.checkId(), check.status()))
                 .toList();
     }

@@ -83,9 +83,9 @@ final class ServiceSummaryAccumulator {
             return;
         }
         switch (check.status()) {
-            case "passing" -> passing++;
-            case "warning" -> warning++;
-            case "critical" -> critical++;
+            case HealthCheck.PASSING -> passing++;
+            case HealthCheck.WARNING -> warning++;
+            case HealthCheck.CRITICAL -> critical++;
             default -> {}
         }
     }
