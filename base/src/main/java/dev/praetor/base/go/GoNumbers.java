@@ -16,20 +16,6 @@ public final class GoNumbers {
     private GoNumbers() {}
 
     /**
-     * As {@code strconv.ParseUint(text, 10, 64)}: all 64 bits of the result are the magnitude.
-     *
-     * @throws GoParseException {@code strconv.ParseUint: parsing "x": invalid syntax} or {@code …: value out of range}
-     */
-    public static long parseUint(String text) {
-        requireDigits("ParseUint", text, text);
-        try {
-            return Long.parseUnsignedLong(text);
-        } catch (NumberFormatException tooLarge) {
-            throw outOfRange("ParseUint", text);
-        }
-    }
-
-    /**
      * As {@code strconv.ParseInt(text, 10, bits)}.
      *
      * @throws GoParseException {@code strconv.ParseInt: parsing "x": invalid syntax} or {@code …: value out of range}

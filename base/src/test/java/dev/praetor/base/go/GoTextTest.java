@@ -43,21 +43,19 @@ class GoTextTest {
     @CsvSource(
             quoteCharacter = '|',
             value = {
-                "x, |strconv.ParseUint: parsing \"x\": invalid syntax|",
-                "||, |strconv.ParseUint: parsing \"\": invalid syntax|",
-                "-1, |strconv.ParseUint: parsing \"-1\": invalid syntax|",
-                "+1, |strconv.ParseUint: parsing \"+1\": invalid syntax|",
-                "1_0, |strconv.ParseUint: parsing \"1_0\": invalid syntax|",
-                "18446744073709551616, |strconv.ParseUint: parsing \"18446744073709551616\": value out of range|"
+                "x, |strconv.Atoi: parsing \"x\": invalid syntax|",
+                "||, |strconv.Atoi: parsing \"\": invalid syntax|",
+                "-, |strconv.Atoi: parsing \"-\": invalid syntax|",
+                "+-1, |strconv.Atoi: parsing \"+-1\": invalid syntax|",
+                "1_0, |strconv.Atoi: parsing \"1_0\": invalid syntax|",
+                "18446744073709551616, |strconv.Atoi: parsing \"18446744073709551616\": value out of range|"
             })
-    void rejectsInvalidUnsignedNumbersWithGoMessages(String text, String message) {
-        assertThatThrownBy(() -> GoNumbers.parseUint(text)).hasMessage(message);
+    void rejectsInvalidNumbersWithGoMessages(String text, String message) {
+        assertThatThrownBy(() -> GoNumbers.atoi(text)).hasMessage(message);
     }
 
     @Test
     void parsesNumbersAsGo() {
-        assertThat(GoNumbers.parseUint("18446744073709551615")).isEqualTo(-1);
-        assertThat(GoNumbers.parseUint("007")).isEqualTo(7);
         assertThat(GoNumbers.atoi("+7")).isEqualTo(7);
         assertThat(GoNumbers.parseInt("-128", 8)).isEqualTo(-128);
         assertThatThrownBy(() -> GoNumbers.parseInt("128", 8))

@@ -12,27 +12,27 @@ final class SubnetTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            10.1.0.0/17,       10.1.127.255,     true
-            10.1.0.0/17,       10.1.128.0,       false
-            10.1.0.0/17,       10.0.255.255,     false
-            192.0.2.7/32,      192.0.2.7,        true
-            192.0.2.7/32,      192.0.2.6,        false
-            2001:db8::/33,     2001:db8:7fff::1, true
-            2001:db8::/33,     2001:db8:8000::1, false
-            ::1/128,           ::1,              true
-            ::1/128,           ::,               false
-            0.0.0.0/0,         255.255.255.255,  true
-            # The families are separate.
-            0.0.0.0/0,         ::1,              false
-            ::/0,              10.0.0.1,         false
-            # Host bits are ignored.
-            10.1.2.3/8,        10.200.0.1,       true
-            # The prefix length may have leading zeros.
-            10.0.0.0/008,      10.200.0.1,       true
-            # An IPv4-mapped address is an IPv4 address.
-            ::ffff:10.0.0.0/8, 10.200.0.1,       true
-            10.0.0.0/8,        ::ffff:10.0.0.1,  true
-            """)
+        10.1.0.0/17,       10.1.127.255,     true
+        10.1.0.0/17,       10.1.128.0,       false
+        10.1.0.0/17,       10.0.255.255,     false
+        192.0.2.7/32,      192.0.2.7,        true
+        192.0.2.7/32,      192.0.2.6,        false
+        2001:db8::/33,     2001:db8:7fff::1, true
+        2001:db8::/33,     2001:db8:8000::1, false
+        ::1/128,           ::1,              true
+        ::1/128,           ::,               false
+        0.0.0.0/0,         255.255.255.255,  true
+        # The families are separate.
+        0.0.0.0/0,         ::1,              false
+        ::/0,              10.0.0.1,         false
+        # Host bits are ignored.
+        10.1.2.3/8,        10.200.0.1,       true
+        # The prefix length may have leading zeros.
+        10.0.0.0/008,      10.200.0.1,       true
+        # An IPv4-mapped address is an IPv4 address.
+        ::ffff:10.0.0.0/8, 10.200.0.1,       true
+        10.0.0.0/8,        ::ffff:10.0.0.1,  true
+        """)
     void containsTheAddressesWithItsPrefix(String network, String address, boolean expected) {
         assertThat(Subnet.of(network).contains(InetAddress.ofLiteral(address))).isEqualTo(expected);
     }

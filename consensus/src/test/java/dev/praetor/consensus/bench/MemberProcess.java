@@ -5,7 +5,7 @@ import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.Commands;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.consensus.HaltOnFatalError;
+import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.RaftObserver;
@@ -104,7 +104,10 @@ final class MemberProcess {
                 _ -> "",
                 timers,
                 RaftObserver.NONE,
-                new HaltOnFatalError());
+                (message, cause) -> {
+                    System.err.println("fatal error: " + message + ": " + cause);
+                    Runtime.getRuntime().halt(FatalErrorHandler.EXIT_STATUS);
+                });
         consensus.onLeadership(leadership -> lead(consensus, leadership, writers));
         boolean ready = false;
         while (true) {

@@ -41,19 +41,4 @@ public record SerfSettings(
         return new SerfSettings(
                 name, tags, tuning, SerfTimings.DEFAULT, logger, false, false, null, null, AdmissionRule.ALL);
     }
-
-    public SerfSettings withConflictResolution(boolean enabled) {
-        return new SerfSettings(
-                name, tags, tuning, timings, logger, enabled, rejoinAfterLeave, snapshot, keyringFile, rule);
-    }
-
-    public SerfSettings withSnapshot(@Nullable Path file, boolean rejoin) {
-        return new SerfSettings(
-                name, tags, tuning, timings, logger, conflictResolution, rejoin, file, keyringFile, rule);
-    }
-
-    public SerfSettings withKeyringFile(@Nullable Path file) {
-        return new SerfSettings(
-                name, tags, tuning, timings, logger, conflictResolution, rejoinAfterLeave, snapshot, file, rule);
-    }
 }

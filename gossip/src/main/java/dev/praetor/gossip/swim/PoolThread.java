@@ -9,6 +9,6 @@ import java.util.concurrent.Executor;
  * at a time in submission order. Timers also run on it, so a timer canceled on this thread never fires. Tasks must not
  * block. {@link #execute}, {@link #schedule} and the clock are thread-safe.
  *
- * <p>{@link SingleThread} is the production implementation; {@code SimulatedHost} provides one in virtual time.
+ * <p>{@link SingleThread} is the production implementation; the tests' {@code SimulatedHost} runs in virtual time.
  */
 public interface PoolThread extends Executor, Timers, Clock {}

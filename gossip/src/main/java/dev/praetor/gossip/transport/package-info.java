@@ -1,4 +1,4 @@
-/** Gossip transports: real sockets, and a simulated network in virtual time for tests. */
+/** The sockets and tunnels that carry gossip. */
 @NullMarked
 package dev.praetor.gossip.transport;
 

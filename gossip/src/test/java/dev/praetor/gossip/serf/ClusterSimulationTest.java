@@ -385,7 +385,7 @@ class ClusterSimulationTest {
     @Test
     void memberWithDuplicateNameShutsDown() {
         startCluster(5);
-        UnaryOperator<SerfSettings> voting = settings -> settings.withConflictResolution(true);
+        UnaryOperator<SerfSettings> voting = SettingsChanges.conflictResolution();
         SimulatedMember duplicate =
                 new SimulatedMember(network, "n2", new InetSocketAddress("10.0.9.9", 8301), null, voting, seed + 77);
         duplicate.join(members.get("n0"), new ArrayList<>());

@@ -187,7 +187,7 @@ class QueriesTest {
         Keyring keyring = KeyringSetup.of(KEY, file, "LAN", LoggerFactory.getLogger("agent"));
         assertThat(Files.readString(file))
                 .isEqualTo(Vectors.load("file-keyring-initial").get("text"));
-        TestMember encrypted = new TestMember(settings -> settings.withKeyringFile(file), keyring);
+        TestMember encrypted = new TestMember(SettingsChanges.keyringFile(file), keyring);
         assertThat(run(encrypted, "install", OTHER).error()).isEmpty();
         assertThat(run(encrypted, "use", OTHER).error()).isEmpty();
         assertThat(run(encrypted, "remove", KEY).error()).isEmpty();
@@ -244,7 +244,7 @@ class QueriesTest {
 
     @Test
     void minorityShutsDown() {
-        TestMember client = new TestMember(settings -> settings.withConflictResolution(true), null);
+        TestMember client = new TestMember(SettingsChanges.conflictResolution(), null);
         client.join("a", 7001);
         client.delegate.conflict(client.memberlist.self(), FakeMemberlist.node("me", 7777, new byte[0]));
         client.thread.run();
@@ -255,7 +255,7 @@ class QueriesTest {
 
     @Test
     void majorityStays() {
-        TestMember client = new TestMember(settings -> settings.withConflictResolution(true), null);
+        TestMember client = new TestMember(SettingsChanges.conflictResolution(), null);
         TestMember voter = new TestMember();
         voter.join("me", 7000);
         client.delegate.conflict(client.memberlist.self(), FakeMemberlist.node("me", 7777, new byte[0]));

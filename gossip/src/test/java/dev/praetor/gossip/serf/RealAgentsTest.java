@@ -115,8 +115,8 @@ final class RealAgentsTest {
                 "lan",
                 address,
                 MemberlistSettings.lan("praetor", address, "agent.client.memberlist.lan"),
-                SerfSettings.of("praetor", tags, GossipTuning.LAN, "agent.client.serf.lan")
-                        .withSnapshot(directory.resolve("serf/local.snapshot"), false),
+                SettingsChanges.snapshot(directory.resolve("serf/local.snapshot"), false)
+                        .apply(SerfSettings.of("praetor", tags, GossipTuning.LAN, "agent.client.serf.lan")),
                 keyring);
         Pool pool = SerfPools.open(
                 settings,

@@ -81,7 +81,7 @@ class RejoinTest {
     void rejoinsOnlyOneKnownMember() throws IOException {
         Files.createDirectories(file().getParent());
         Files.writeString(file(), "alive: a 127.0.0.1:1\nalive: b 127.0.0.1:2\nalive: me 127.0.0.1:7000\n");
-        TestMember member = new TestMember(settings -> settings.withSnapshot(file(), false), null);
+        TestMember member = new TestMember(SettingsChanges.snapshot(file(), false), null);
         assertThat(member.memberlist.joins).hasSize(1);
     }
 
@@ -138,7 +138,7 @@ class RejoinTest {
     }
 
     private TestMember start(boolean rejoin) {
-        return new TestMember(settings -> settings.withSnapshot(file(), rejoin), null);
+        return new TestMember(SettingsChanges.snapshot(file(), rejoin), null);
     }
 
     private Path file() {

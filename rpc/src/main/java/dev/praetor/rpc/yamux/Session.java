@@ -43,7 +43,6 @@ public final class Session {
     private final Deque<Integer> unansweredPings = new ArrayDeque<>();
     private long nextId;
     private int unacknowledged;
-    private boolean localGoAway;
     private boolean remoteGoAway;
     private boolean ended;
     private boolean servingTurns;
@@ -95,7 +94,7 @@ public final class Session {
 
     /** Returns whether streams can be opened now or once earlier ones are acknowledged. */
     public boolean isUsable() {
-        return !ended && !localGoAway && !remoteGoAway && nextId <= 0xffff_ffffL;
+        return !ended && !remoteGoAway && nextId <= 0xffff_ffffL;
     }
 
     /** Opens a stream. Requires {@link #mayOpen}. */
@@ -195,14 +194,6 @@ public final class Session {
         return waiting && next.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : next;
     }
 
-    /** Tells the peer that no new streams are accepted. Existing streams continue. Idempotent. */
-    public void goAway() {
-        if (!ended && !localGoAway) {
-            localGoAway = true;
-            output.header(Frames.GO_AWAY, 0, 0, NORMAL);
-        }
-    }
-
     /** Ends the session and all its streams, for example when the connection closes. Idempotent. */
     public void end(String reason) {
         if (ended) {
@@ -290,7 +281,7 @@ public final class Session {
             protocolError("duplicate stream initiated");
             return false;
         }
-        if (localGoAway || streams.size() >= settings.maxStreams()) {
+        if (streams.size() >= settings.maxStreams()) {
             output.header(Frames.WINDOW_UPDATE, Frames.RST, id, 0);
             return false;
         }

@@ -361,17 +361,6 @@ class SessionTest {
     }
 
     @Test
-    void goAwayRejectsNewStreamsAndKeepsExistingOnes() {
-        acceptStream();
-        acceptor.goAway();
-        acceptor.receive(frame(Frames.WINDOW_UPDATE, Frames.SYN, 3, 0));
-        acceptor.receive(data(1, 0, bytes("on")));
-
-        assertThat(out.drain()).containsExactly("away 0 0", "window RST 3 0");
-        assertThat(events.drain()).containsExactly("1 data on");
-    }
-
-    @Test
     void peerGoAwayPreventsNewStreams() {
         Stream stream = openStream();
         dialer.receive(frame(Frames.GO_AWAY, 0, 0, 0));

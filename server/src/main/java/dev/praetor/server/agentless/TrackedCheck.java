@@ -119,9 +119,7 @@ final class TrackedCheck {
     void adopt(HealthCheck row, long now) {
         hasService = !row.serviceId().isEmpty();
         if (!ServicePolicy.isHeld(row) && !row.status().equals(status)) {
-            ttlExpired = hasTtl()
-                    && row.isCritical()
-                    && row.output().startsWith(TTL_EXPIRED);
+            ttlExpired = hasTtl() && row.isCritical() && row.output().startsWith(TTL_EXPIRED);
             set(row.status(), row.output(), ttlExpired, now);
             output.share(row.output());
             outputUnwritten = false;

@@ -136,7 +136,8 @@ record MemberEntry(
      * tagged addresses, metadata and locality.
      */
     RegisterRequest registerAlive(StateSnapshot state) {
-        RegisterRequestBuilder request = registration(HealthCheck.PASSING, ALIVE).service(service);
+        RegisterRequestBuilder request =
+                registration(HealthCheck.PASSING, ALIVE).service(service);
         Node registered = CatalogReads.node(state, node);
         if (registered != null && !isSameNode(registered)) {
             request.taggedAddresses(registered.taggedAddresses())

@@ -2,8 +2,8 @@ package dev.praetor.agent.config;
 
 import dev.praetor.agent.config.template.InterfaceAddress;
 import dev.praetor.agent.config.template.InterfaceFlag;
-import dev.praetor.agent.config.template.LocalHost;
 import dev.praetor.agent.config.template.IpPrefix;
+import dev.praetor.agent.config.template.LocalHost;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;

@@ -107,8 +107,7 @@ final class GatewayLocator implements GatewayRoutes {
     }
 
     private static boolean isCritical(CheckServiceNode gateway) {
-        return gateway.checks() != null
-                && gateway.checks().stream().anyMatch(HealthCheck::isCritical);
+        return gateway.checks() != null && gateway.checks().stream().anyMatch(HealthCheck::isCritical);
     }
 
     private static @Nullable InetSocketAddress address(CheckServiceNode gateway, boolean wan) {

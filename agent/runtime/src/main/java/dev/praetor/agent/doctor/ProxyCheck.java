@@ -18,8 +18,7 @@ final class ProxyCheck {
     /** Returns a warning, or nothing if every healthy proxy has an xDS stream. */
     static List<Finding> of(List<ProxyStatus> proxies, List<HealthCheck> checks) {
         Map<String, Boolean> passing = checks.stream()
-                .collect(Collectors.toMap(
-                        HealthCheck::serviceId, HealthCheck::isPassing, Boolean::logicalAnd));
+                .collect(Collectors.toMap(HealthCheck::serviceId, HealthCheck::isPassing, Boolean::logicalAnd));
         List<String> stale = proxies.stream()
                 .filter(proxy -> proxy.state().equals(ProxyStatus.DISCONNECTED))
                 .map(ProxyStatus::proxyId)

@@ -14,7 +14,8 @@ import java.util.Set;
  */
 public record WatchQuery(String type, String path, List<Parameter> parameters, WatchFormat format) {
 
-    private static final Set<String> KNOWN_STATES = Set.of("any", HealthCheck.PASSING, HealthCheck.WARNING, HealthCheck.CRITICAL);
+    private static final Set<String> KNOWN_STATES =
+            Set.of("any", HealthCheck.PASSING, HealthCheck.WARNING, HealthCheck.CRITICAL);
 
     /** A query parameter, which is sent even if its value is empty. */
     public record Parameter(String name, String value) {}

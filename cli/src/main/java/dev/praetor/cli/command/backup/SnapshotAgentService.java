@@ -58,8 +58,15 @@ final class SnapshotAgentService {
     }
 
     private void register() throws ClientException {
-        Map<String, String> alive = new HashMap<>(
-                Map.of("CheckID", aliveCheck, "Name", "Consul Snapshot Agent Alive", "TTL", TTL, "Status", HealthCheck.PASSING));
+        Map<String, String> alive = new HashMap<>(Map.of(
+                "CheckID",
+                aliveCheck,
+                "Name",
+                "Consul Snapshot Agent Alive",
+                "TTL",
+                TTL,
+                "Status",
+                HealthCheck.PASSING));
         if (!settings.deregisterAfter().isZero()) {
             alive.put("DeregisterCriticalServiceAfter", GoDuration.format(settings.deregisterAfter()));
         }

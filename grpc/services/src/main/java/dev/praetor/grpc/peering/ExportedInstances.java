@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class ExportedInstances {
 
     private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
-    private static final List<String> WORST_FIRST = List.of(HealthCheck.CRITICAL, HealthCheck.WARNING, HealthCheck.PASSING);
+    private static final List<String> WORST_FIRST =
+            List.of(HealthCheck.CRITICAL, HealthCheck.WARNING, HealthCheck.PASSING);
 
     private ExportedInstances() {}
 

@@ -186,7 +186,10 @@ final class ImportRules {
                 .node(node.node())
                 .checkId(received.checkId())
                 .name(received.name())
-                .status(List.of(HealthCheck.PASSING, HealthCheck.WARNING).contains(received.status()) ? received.status() : HealthCheck.CRITICAL)
+                .status(
+                        List.of(HealthCheck.PASSING, HealthCheck.WARNING).contains(received.status())
+                                ? received.status()
+                                : HealthCheck.CRITICAL)
                 .serviceId(service.id())
                 .serviceName(service.service())
                 .serviceTags(service.tags())

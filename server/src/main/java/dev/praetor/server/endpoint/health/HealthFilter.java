@@ -27,9 +27,7 @@ public enum HealthFilter {
             return true;
         }
         for (HealthCheck check : checks) {
-            boolean excluded = this == PASSING
-                    ? !check.isPassing()
-                    : check.isCritical();
+            boolean excluded = this == PASSING ? !check.isPassing() : check.isCritical();
             if (excluded) {
                 return false;
             }

@@ -111,8 +111,7 @@ public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, 
                 since.exact() ? "" : time,
                 !server.isEmpty()
                         ? CheckRemedies.probedBy(server, check)
-                        : CheckRemedies.of(
-                                check, serfCheck == null || serfCheck.isPassing()),
+                        : CheckRemedies.of(check, serfCheck == null || serfCheck.isPassing()),
                 ServicePolicy.isHeld(check),
                 server);
     }

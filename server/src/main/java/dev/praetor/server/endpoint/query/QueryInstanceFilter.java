@@ -69,7 +69,6 @@ record QueryInstanceFilter(
         return checks == null
                 || checks.stream()
                         .filter(check -> !ignoredChecks.contains(check.checkId()))
-                        .noneMatch(check -> check.isCritical()
-                                || onlyPassing && !check.isPassing());
+                        .noneMatch(check -> check.isCritical() || onlyPassing && !check.isPassing());
     }
 }

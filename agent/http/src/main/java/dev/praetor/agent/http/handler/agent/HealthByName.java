@@ -54,7 +54,8 @@ public final class HealthByName implements Handler {
                         AgentHealth.of(AgentServices.of(instance.service(), datacenter), instance.checksOrEmpty()));
             }
         }
-        String worst = instances.stream().map(ServiceHealth::aggregatedStatus).reduce(HealthCheck.PASSING, AgentHealth::worse);
+        String worst =
+                instances.stream().map(ServiceHealth::aggregatedStatus).reduce(HealthCheck.PASSING, AgentHealth::worse);
         byte[] json = encode(instances);
         if (instances.isEmpty()) {
             return AgentHealth.response(request, 404, "ServiceName " + name + " Not Found", json);
