@@ -1,6 +1,7 @@
 package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -19,7 +20,8 @@ final class BackoffOptions extends RaftOptions {
     private final LongSupplier nanoClock;
     private final IntSupplier allowanceMillis;
 
-    /** Guarded by this object's lock; {@code null} until the first timer is scheduled. */
+    /** Null until the first timer is scheduled. */
+    @GuardedBy("this")
     private @Nullable ElectionBackoff backoff;
 
     /**

@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
@@ -29,14 +30,23 @@ final class GroupCommit {
     private final Timers timers;
     private final Consumer<List<Task>> appender;
 
-    // All guarded by this object's lock.
+    @GuardedBy("this")
     private List<Task> waiting = new ArrayList<>();
+
     /** The last proposal of the newest batch, until it completes. */
+    @GuardedBy("this")
     private @Nullable ProposalClosure awaited;
 
+    @GuardedBy("this")
     private long batches;
+
+    @GuardedBy("this")
     private boolean flushScheduled;
+
+    @GuardedBy("this")
     private boolean checkScheduled;
+
+    @GuardedBy("this")
     private boolean closed;
 
     /**
@@ -79,6 +89,7 @@ final class GroupCommit {
     }
 
     /** Returns whether the caller must start a flush, which it does without the lock. */
+    @GuardedBy("this")
     private boolean claimFlush() {
         if (waiting.isEmpty() || (flushScheduled && !closed)) {
             return false;

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadIndexService;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
@@ -95,9 +96,10 @@ public final class JRaftConsensus implements Consensus {
     private final Proposer proposer;
     private final StallMonitor stalls;
 
-    /** The snapshot schedule. Guarded by this object's lock, as is the next field. */
+    @GuardedBy("this")
     private SnapshotPolicy snapshotPolicy;
 
+    @GuardedBy("this")
     private Timers.Timeout nextSnapshot;
 
     private volatile List<String> bootstrapVoters;
@@ -283,6 +285,7 @@ public final class JRaftConsensus implements Consensus {
         }
     }
 
+    @GuardedBy("this")
     private Timers.Timeout scheduleSnapshot() {
         return timers.schedule(snapshotPolicy.interval(), this::snapshotIfDue);
     }

@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.CommandCodec;
@@ -41,7 +42,8 @@ final class JRaftRecovery implements QuorumRecovery {
     private final RaftTransport transport;
     private final LoggedState logged;
 
-    /** The term in which this process last proposed to skip the lost indexes. Guarded by this object's lock. */
+    /** The term in which this process last proposed to skip the lost indexes. */
+    @GuardedBy("this")
     private long skippedInTerm;
 
     JRaftRecovery(

@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.Headroom;
 import dev.praetor.consensus.jraft.storage.RocksLog;
 import dev.praetor.state.StateSnapshot;
@@ -16,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the state after a member's whole log, and caches it until the log changes. Guarded by its lock. */
+/** Computes the state after a member's whole log, and caches it until the log changes. Thread-safe. */
 final class LoggedState {
     /** The memory that must be free for each command, because the published state keeps the rows that it replaces. */
     private static final long COMMAND_BYTES = 4 << 20;
@@ -25,6 +26,8 @@ final class LoggedState {
     private final Path directory;
     private final Schema schema;
     private final RaftStateMachine machine;
+
+    @GuardedBy("this")
     private SoftReference<@Nullable Cached> cached = new SoftReference<>(null);
 
     private record Cached(LogId last, Set<CommandType> skipped, StateSnapshot state) {}
@@ -67,6 +70,7 @@ final class LoggedState {
         return state;
     }
 
+    @GuardedBy("this")
     private @Nullable StateSnapshot cachedState(LogId last, Set<CommandType> skipped) {
         Cached previous = cached.get();
         return previous != null

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Member;
@@ -27,9 +28,11 @@ final class Membership {
     private final PeerId self;
     private final Member selfMember;
     private final AddressBook addresses;
-    /** Changes queued behind the one in progress. Guarded by this object's lock, as is the next field. */
+    /** Changes queued behind the one in progress. */
+    @GuardedBy("this")
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
+    @GuardedBy("this")
     private boolean changing;
 
     Membership(NodeImpl node, Member self, AddressBook addresses) {

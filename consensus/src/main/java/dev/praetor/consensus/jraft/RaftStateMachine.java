@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.CommandCodec;
@@ -60,9 +61,11 @@ final class RaftStateMachine extends StateMachineAdapter {
     private volatile long snapshotTerm;
     /** The index of the last entry that replaced the whole state, or 0 if there was none since startup. */
     private volatile long restoredIndex;
-    /** The first fatal error. Guarded by this object's lock, as is the next field. */
+    /** The first fatal error. */
+    @GuardedBy("this")
     private @Nullable String failure;
 
+    @GuardedBy("this")
     private boolean started;
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -22,12 +23,11 @@ final class ReadRounds {
 
     private final Supplier<Reply<Boolean>> leadershipCheck;
     private final Supplier<Executor> callerExecutor;
-    /**
-     * The reads for the next round, by the executor that completes them. Guarded by this object's lock, as is the next
-     * field.
-     */
+    /** The reads for the next round, by the executor that completes them. */
+    @GuardedBy("this")
     private Map<Executor, List<PendingReply<Void>>> waiting = new HashMap<>();
 
+    @GuardedBy("this")
     private boolean running;
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,8 +23,13 @@ final class Stalls {
 
     private record Stall(long endNanos, long nanos) {}
 
+    @GuardedBy("this")
     private final Deque<Stall> recent = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private boolean observed;
+
+    @GuardedBy("this")
     private long lastNanos;
 
     /** Records that the process is running, and returns the time to add to each timeout. */

@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Submission;
@@ -11,7 +12,11 @@ import org.jspecify.annotations.Nullable;
 /** Holds a member's writes while it checks for a recovery, and rejects them if there was one. Thread-safe. */
 final class WriteGate {
     private volatile boolean open = true;
+
+    @GuardedBy("this")
     private @Nullable String rejection;
+
+    @GuardedBy("this")
     private List<PendingReply<Boolean>> held = new ArrayList<>();
 
     boolean isOpen() {

@@ -1,5 +1,6 @@
 package dev.praetor.state.interest;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Interest;
@@ -22,7 +23,10 @@ import java.util.function.Consumer;
  */
 public final class InterestIndex<S> {
 
+    @GuardedBy("this")
     private final Map<Interest, Set<S>> exact = new HashMap<>();
+
+    @GuardedBy("this")
     private final Map<Scope, ArtEditor<Set<S>>> prefixesByScope = new HashMap<>();
 
     /** Registers a subscription. Idempotent. */
@@ -65,6 +69,7 @@ public final class InterestIndex<S> {
         }
     }
 
+    @GuardedBy("this")
     private void removePrefix(Interest.Prefix interest, S subscription) {
         ArtEditor<Set<S>> prefixes = prefixesByScope.get(interest.scope());
         if (prefixes == null) {
@@ -86,6 +91,7 @@ public final class InterestIndex<S> {
     }
 
     /** Returns the subscriptions that a change set touches, each once. */
+    @SuppressWarnings("GuardedBy") // the collector runs within this call
     public synchronized Set<S> touchedBy(ChangeSet changes) {
         Set<S> touched = new LinkedHashSet<>();
         if (exact.isEmpty() && prefixesByScope.isEmpty()) {
@@ -98,6 +104,7 @@ public final class InterestIndex<S> {
         return touched;
     }
 
+    @GuardedBy("this")
     private void collect(Interest interest, Set<S> touched) {
         Set<S> subscriptions = exact.get(interest);
         if (subscriptions != null) {

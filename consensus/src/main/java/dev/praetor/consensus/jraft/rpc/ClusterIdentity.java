@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.consensus.Member;
 import dev.praetor.model.recovery.ClusterIds;
 import java.nio.charset.StandardCharsets;
@@ -20,10 +21,20 @@ import java.util.stream.Collectors;
 public final class ClusterIdentity {
 
     private final Consumer<String> store;
+
+    @GuardedBy("this")
     private String name;
+
+    @GuardedBy("this")
     private Supplier<List<String>> bootstrapVoters = List::of;
+
+    @GuardedBy("this")
     private Consumer<List<String>> onBootstrapVoters = _ -> {};
+
+    @GuardedBy("this")
     private Consumer<String> nameListener = _ -> {};
+
+    @GuardedBy("this")
     private Runnable onNewerGeneration = () -> {};
 
     /**
@@ -125,6 +136,7 @@ public final class ClusterIdentity {
         return true;
     }
 
+    @GuardedBy("this")
     private boolean adoptOrMatch(String other) {
         if (name.isEmpty() && !other.isEmpty()) {
             store.accept(other);

@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 
 /**
@@ -9,8 +10,13 @@ import java.time.Duration;
  */
 final class FollowerWait {
 
+    @GuardedBy("this")
     private boolean waiting;
+
+    @GuardedBy("this")
     private long sinceNanos;
+
+    @GuardedBy("this")
     private long lastFailureNanos;
 
     /** Records a response to a heartbeat, and returns the nanoseconds that the leader waited for it. */
@@ -32,6 +38,7 @@ final class FollowerWait {
      * A leader retries well within a heartbeat's timeout. After a longer gap, the earlier failures belong to another
      * term or membership.
      */
+    @GuardedBy("this")
     private long start(long sentNanos, Duration timeout) {
         return waiting && sentNanos - lastFailureNanos <= 2 * timeout.toNanos() ? sinceNanos : sentNanos;
     }

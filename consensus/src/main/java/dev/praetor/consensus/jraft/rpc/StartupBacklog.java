@@ -1,11 +1,13 @@
 package dev.praetor.consensus.jraft.rpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.LongSupplier;
 
 /** Tracks whether a follower has applied the entries that were committed before it started. Thread-safe. */
 public final class StartupBacklog {
 
-    /** The latest leader's term. Guarded by this object's lock. */
+    /** The latest leader's term. */
+    @GuardedBy("this")
     private long term;
 
     private volatile long lastIndex = Long.MAX_VALUE;

@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft.rpc;
 import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.entity.Ballot;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import java.util.ArrayList;
@@ -15,9 +16,13 @@ final class VoterPoll {
 
     private final PendingReply<List<PeerId>> result = new PendingReply<>();
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final Ballot ballot;
+
+    @GuardedBy("this")
     private final List<PeerId> agreeing = new ArrayList<>();
+
+    @GuardedBy("this")
     private int outstanding;
 
     private VoterPoll(Ballot ballot, int outstanding) {

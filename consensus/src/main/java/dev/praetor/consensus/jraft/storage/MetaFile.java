@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft.storage;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.file.DurableFile;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
@@ -15,8 +16,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Stores a member's term and vote in a small text file, which is replaced atomically and synced before each method
- * returns. A corrupt file prevents startup, because a member that forgot its vote could vote twice. Guarded by this
- * object's lock.
+ * returns. A corrupt file prevents startup, because a member that forgot its vote could vote twice. Thread-safe.
  */
 public final class MetaFile implements RaftMetaStorage {
 
@@ -24,7 +24,11 @@ public final class MetaFile implements RaftMetaStorage {
 
     private final Path file;
     private final FatalErrorHandler fatal;
+
+    @GuardedBy("this")
     private long term;
+
+    @GuardedBy("this")
     private PeerId votedFor = PeerId.emptyPeer();
 
     /**
@@ -51,6 +55,7 @@ public final class MetaFile implements RaftMetaStorage {
         }
     }
 
+    @GuardedBy("this")
     private void load(List<String> lines) throws IOException {
         if (lines.size() != 3
                 || !lines.get(0).startsWith("term=")
@@ -71,6 +76,7 @@ public final class MetaFile implements RaftMetaStorage {
         return "checksum=" + Long.toHexString(checksum.getValue());
     }
 
+    @GuardedBy("this")
     private boolean save() {
         String termLine = "term=" + term;
         String voteLine = "voted_for=" + (votedFor.isEmpty() ? "" : votedFor.toString());
