@@ -26,7 +26,8 @@ public final class ConsulData {
     }
 
     /**
-     * Earlier releases started beside Consul's state, so a member that has its own data only logs a warning.
+     * Rejects the start of a new member next to Consul's Raft state. A member that already has its own data only logs a
+     * warning, because earlier releases allowed it to start there.
      *
      * @param isNew whether the member has neither a log nor a snapshot
      */

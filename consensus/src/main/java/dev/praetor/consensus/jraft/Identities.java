@@ -19,8 +19,8 @@ final class Identities {
     private Identities() {}
 
     /**
-     * Loads the cluster ID from its file if the member has a log. A member without a log belongs to no cluster,
-     * whatever its history, because it has no promises left to keep.
+     * Loads the cluster ID from its file if the member has a log. A member without a log belongs to no cluster even if
+     * the file exists, because it holds no entries that a cluster could rely on.
      */
     static ClusterIdentity open(JRaftSettings settings, RocksLog log, FatalErrorHandler fatal) {
         IdentityFile file = new IdentityFile(settings.directory(), fatal);

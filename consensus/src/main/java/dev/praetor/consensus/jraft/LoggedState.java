@@ -50,7 +50,7 @@ final class LoggedState {
             return previous;
         }
         cached.clear();
-        // The apply thread reports failing commands.
+        // Ignore failing commands here, because the apply thread will report them.
         StateMachine copy = new StateMachine(schema, 0, _ -> {});
         copy.restore(checkpoint.state());
         ChunkAssembler chunks = new ChunkAssembler();

@@ -7,8 +7,8 @@ import java.util.Deque;
 
 /**
  * Measures how long this process was recently unable to run, and derives extra time for Raft's timeouts from that. A
- * starved member cannot tell a dead peer from its own delay, and an election would only add work. A single stall, such
- * as a long garbage collection, changes nothing. Thread-safe; the caller supplies the time.
+ * starved member cannot tell a dead peer from its own delay, and an election would only add work. The longest recent
+ * stall is left out, so a single long garbage collection adds no time. Thread-safe; the caller supplies the time.
  */
 final class Stalls {
 
@@ -18,7 +18,7 @@ final class Stalls {
     private static final int MEMORY_TIMEOUTS = 20;
     private static final int MAX_ALLOWANCE_TIMEOUTS = 10;
 
-    /** A request and its response can each be delayed on both members. */
+    /** The allowance is this multiple of the stalled time: a request and its response each pass two members. */
     private static final int STALLS_PER_ROUND_TRIP = 4;
 
     private record Stall(long endNanos, long nanos) {}

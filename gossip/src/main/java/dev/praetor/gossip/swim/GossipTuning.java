@@ -31,7 +31,10 @@ public record GossipTuning(
     public static final GossipTuning WAN =
             new GossipTuning(Duration.ofMillis(500), 3, 4, Duration.ofSeconds(5), Duration.ofSeconds(3), 6);
 
-    /** The unit of query timeouts. Without rounds, queries still travel with probes and need time to do so. */
+    /**
+     * The unit of query timeouts. If gossip rounds are disabled, queries spread on probe packets, so a probe interval
+     * applies.
+     */
     public Duration queryTimeUnit() {
         return gossipInterval.isPositive() ? gossipInterval : LAN.probeInterval;
     }

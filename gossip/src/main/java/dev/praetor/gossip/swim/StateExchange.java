@@ -79,9 +79,9 @@ final class StateExchange {
     }
 
     /**
-     * Merges a peer's response. A restarted node learns here that it is considered dead, and the state that it sent was
-     * too old to change that. The peer gets the refutation at once instead of by gossip: until it arrives the node is
-     * usable but unmonitored, and if it crashed it would never be marked as failed.
+     * Merges a peer's response. A restarted node may learn here that the peer considers it dead, and then refutes that
+     * with a higher incarnation. The refutation goes straight to the peer instead of waiting for gossip. Nobody probes
+     * a dead node, so if it crashed before the refutation arrived, it would never be marked as failed.
      */
     private @Nullable String mergeResponse(
             PushPull remote, String member, InetSocketAddress peer, boolean join, long sentIncarnation) {

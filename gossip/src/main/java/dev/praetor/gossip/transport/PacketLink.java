@@ -24,7 +24,7 @@ final class PacketLink extends ChannelInboundHandlerAdapter {
 
     private static final int MAX_WAITING = 64;
 
-    /** Nothing comes back on this connection, so only replacing it reveals a gateway that has silently gone. */
+    /** A connection is replaced after this time. It carries no responses, so a dead gateway would go unnoticed. */
     private static final int LIFETIME_SECONDS = 60;
 
     private final Consumer<PacketLink> ended;

@@ -16,10 +16,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class IntentionGuard {
 
-    /** Envoy may have applied any part of a response that it rejected. */
+    /**
+     * Stands for an unknown listener version, because Envoy may have applied any part of a response that it rejected.
+     */
     private static final String UNCERTAIN = "";
 
-    /** The intentions have changed, but an unavailable input hides the new policy. No listener has this one. */
+    /**
+     * Stands for a policy that has changed but cannot be computed, because an input is unavailable. It matches no
+     * listener's policy, so every listener counts as outdated.
+     */
     private static final String SUPERSEDED = "superseded";
 
     /** The version of each public listener that the proxy may have. */

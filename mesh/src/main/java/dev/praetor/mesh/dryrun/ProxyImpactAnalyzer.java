@@ -89,7 +89,10 @@ public final class ProxyImpactAnalyzer implements ImpactAnalyzer {
                 && StoredNames.mayRead(caller, ProxyComparison.service(proxy), state);
     }
 
-    /** A service's proxies usually change alike, so this order shows the most within the limits. */
+    /**
+     * Puts one proxy of each service first. Proxies of one service usually change in the same way, so this order finds
+     * the most distinct changes before a limit ends the analysis.
+     */
     private static List<ServiceInstance> oneOfEachServiceFirst(List<ServiceInstance> proxies) {
         Set<String> services = new HashSet<>();
         List<ServiceInstance> first = new ArrayList<>();

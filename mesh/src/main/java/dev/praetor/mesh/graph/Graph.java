@@ -83,7 +83,10 @@ public final class Graph {
         COMPUTING
     }
 
-    /** The work of an observed value. It counts the latest computation of each live value that it paid for. */
+    /**
+     * The work charged to one observed value, by type of key. Each live value is charged once, for its latest
+     * computation, to the observed value that caused it.
+     */
     private static final class Account {
 
         private final Map<Class<?>, Long> spent = new HashMap<>();
@@ -382,7 +385,7 @@ public final class Graph {
         try {
             result = computeWithinLimits(node, reader);
         } catch (Pause pause) {
-            // The next attempt needs both the finished values and those that this one did not reach.
+            // Keep the new reads and the old ones alive, so that the next turn does not compute them again.
             replaceReads(
                     node,
                     Stream.concat(reader.reads.stream(), node.reads.stream())

@@ -317,7 +317,8 @@ public final class LeafManager implements AutoCloseable {
                 release();
                 reply.succeed(certificate);
             } else {
-                // The caller's index may be too high, as after a restore. Any further certificate is news.
+                // The caller's index may be too high, as after a restore, so return the next certificate whatever its
+                // index.
                 index = 0;
             }
         }

@@ -37,7 +37,7 @@ public record CatalogRegistrations(Registrations local, Watches watches, Timers 
         };
     }
 
-    /** Follows the catalog until the proxy is seen locally. From then on, the catalog could only lag behind. */
+    /** Follows a proxy in the catalog while this agent has no local registration of it. A local one is always newer. */
     private final class Subscriber implements QuerySubscriber<Tracked<NodeServiceList>> {
 
         private final String node;

@@ -227,7 +227,10 @@ record InputQueries(Environment agent) {
                 UNLIMITED_PATIENCE);
     }
 
-    /** A mesh gateway needs its certificate only for exported HTTP services, so the rest does not wait long. */
+    /**
+     * Has a short timeout. A mesh gateway needs its certificate only for exported HTTP services, and its other
+     * resources should not wait for it.
+     */
     InputQuery<IssuedCert, LeafCertificate> gatewayLeaf() {
         return leaf(
                 new LeafKey(LeafKey.Kind.MESH_GATEWAY, agent.datacenter(), Proxy.MESH_GATEWAY, List.of(), List.of()),

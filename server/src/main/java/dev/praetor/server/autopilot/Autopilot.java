@@ -260,8 +260,9 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
     }
 
     /**
-     * Passes a zone tag from a configuration file or a snapshot through the feature gate, by writing the settings back
-     * unchanged. An older leader would promote every standby.
+     * Enables a redundancy zone tag that came from a configuration file or a snapshot, and so has not passed the
+     * feature gate. Writing the settings back unchanged makes it pass. The gate is needed because a leader of an older
+     * release would promote every non-voter.
      */
     private void enableZones() {
         AutopilotConfig stored = AutopilotTable.read(consensus.snapshot());

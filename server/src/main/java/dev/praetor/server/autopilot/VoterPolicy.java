@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Decides which servers vote. Pure.
  *
  * <p>Without redundancy zones, every server except the read replicas votes. With them, each zone has one voter, a
- * server without a zone counts as a zone of its own, and standbys top the voters up to three. The configuration
- * changes one server at a time, and promotions come before demotions.
+ * server without a zone counts as a zone of its own, and further servers are promoted until there are three voters. The
+ * configuration changes one server at a time, and promotions come before demotions.
  */
 final class VoterPolicy {
-    /** How long a voter may be unhealthy before a standby replaces it. */
+    /** How long a voter may be unhealthy before a non-voter replaces it. */
     static final Duration REPLACEMENT_DELAY = Duration.ofSeconds(10);
 
     private static final int MIN_VOTERS = 3;

@@ -67,7 +67,8 @@ final class EmbeddedBackups implements LeaderTask {
     }
 
     /**
-     * A restore empties the table. Starting over would save at once, and retention could delete the restored snapshot.
+     * Keeps the schedule running after a restore, and writes its status again, which the restore has deleted. A restart
+     * would save a snapshot at once, and retention could then delete the one that was just restored.
      */
     @Override
     public void restored(long sameTerm) {

@@ -20,8 +20,8 @@ final class SnapshotNames {
 
     /**
      * Returns the oldest snapshots beyond {@code retain}. Other names, such as {@code consul-20250101.snap}, are not
-     * ours to delete. Snapshots that seem newer than the new one are counted separately: either clock may have been wrong,
-     * so neither group may displace the other.
+     * ours to delete. Snapshots dated after the new one have their own limit of {@code retain}. Either their clock or
+     * the current one was wrong, and a common limit could delete the snapshots that are really the newest.
      *
      * @param saved the new snapshot, which is kept even if the clock has moved backward
      * @param retain at least 1

@@ -81,7 +81,10 @@ final class CaTransitions {
         });
     }
 
-    /** A configuration that has never produced a root gives way to the agent's, which may have been corrected. */
+    /**
+     * Replaces a stored configuration that has never produced a root with the one in the agent's files, where the
+     * operator may have fixed a mistake.
+     */
     private Reply<CAConfiguration> corrected(CAConfiguration stored) {
         StateSnapshot state = tools.state();
         ConnectSettings connect = tools.settings().connect();
@@ -224,8 +227,8 @@ final class CaTransitions {
             throw new RpcException("the key of the active root " + stored.id()
                     + " is missing; set the CA configuration with ForceWithoutCrossSigning to replace the root");
         }
-        // Without a request, the root was replaced in Vault, and the old key is no longer available.
-        // Nobody trusts the signature of an expired root.
+        // Cross-signing needs the old root. If no operator requested this rotation, the root was replaced in Vault and
+        // its key is gone. If the root has expired, nobody would trust its signature.
         if (!requested || config.forceWithoutCrossSigning() || stored.notAfter().isBefore(tools.now())) {
             LOG.warn("rotating the root without cross-signing; connections may fail until all leaves are renewed");
             return Reply.of(root);

@@ -64,8 +64,8 @@ final class RootSets {
 
     /**
      * Returns the root with {@code signing} as the certificate that signs leaves, and without expired intermediates.
-     * Earlier signing certificates stay, because leaves that they signed may still be in use. Postdated ones go, or a
-     * clock that is behind would add one with every renewal.
+     * Earlier signing certificates stay, because leaves that they signed may still be in use. Those that are not valid
+     * yet are dropped; otherwise a server whose clock is behind would add one with every renewal.
      *
      * @param passed a time that has certainly passed
      */

@@ -10,8 +10,8 @@ import java.util.Map;
 final class FailedClients {
 
     /**
-     * The longest wait after a pause. Agents reconnect one by one when a partition heals, so a pause ends while the
-     * last of them are still failed and long overdue.
+     * The longest wait before cleanup resumes after a pause. When a partition heals, agents reconnect one by one. The
+     * pause ends while the last of them are still failed, and they would otherwise be removed at once.
      */
     private static final Duration RECONNECT_TIME = Duration.ofMinutes(1);
 

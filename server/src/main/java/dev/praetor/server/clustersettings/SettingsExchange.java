@@ -130,7 +130,10 @@ final class SettingsExchange {
         }
     }
 
-    /** An operator who changes a setting by replacing servers would otherwise assume that it applies. */
+    /**
+     * Warns about a server whose files differ from the cluster's settings. An operator who changes a setting by
+     * replacing servers would otherwise assume that the new value applies.
+     */
     private void logOverridden(SettingsUpdate update) {
         for (SettingsFile file : update.settings().files()) {
             List<String> names = file.overriddenBy(update.settings().values());

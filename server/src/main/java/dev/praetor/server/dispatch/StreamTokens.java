@@ -107,7 +107,10 @@ public final class StreamTokens {
         }
     }
 
-    /** The outcome may already be outdated, so it only selects the streams that resolve their token again. */
+    /**
+     * Makes a stream resolve its token again if the outcome differs from its permissions. The outcome itself is not
+     * applied, because it may already be outdated.
+     */
     private static void check(HeldPermissions held, Outcome<Permissions> outcome) {
         if (!(outcome instanceof Outcome.Success<Permissions>(Permissions current)
                 && current.authorizer().equals(held.permissions().authorizer()))) {

@@ -130,7 +130,10 @@ public final class Proposals {
         return applied;
     }
 
-    /** A leader rejects proposals when it is overloaded, and a retry would add to the load. */
+    /**
+     * Only a server that is not the leader reports a retryable error. If the leader rejects a proposal, it may be
+     * overloaded, and a retry would add to the load.
+     */
     private RuntimeException toException(Submission.NotAccepted notAccepted, String errorPrefix) {
         if (consensus.leadership().leading()) {
             return RpcException.prefixed(errorPrefix, notAccepted.code(), notAccepted.reason());

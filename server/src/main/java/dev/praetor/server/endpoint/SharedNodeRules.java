@@ -17,8 +17,8 @@ import java.util.List;
 
 /**
  * The rules for every write to the node {@code agentless}, which unrelated machines share. On an agent's node, a check
- * moves to the instance that registered it last. Here that would leave another machine's instance without its check, and
- * so passing forever. Pure.
+ * moves to the instance that registered it last. On this node, that would take the check from another machine's
+ * instance, which would then count as healthy forever. Pure.
  */
 public final class SharedNodeRules {
 

@@ -109,7 +109,10 @@ public record StoredPermissions(Permissions permissions, StateReader state) {
                 && ProxyCode.in(registration.service().proxy()).findAny().isPresent();
     }
 
-    /** An instance of {@code DB} is returned to clients that look up {@code db}. */
+    /**
+     * Requires write permission on a name and on its stored spelling. Lookups ignore case, so registering {@code DB}
+     * adds an instance to {@code db}.
+     */
     private void requireServiceName(String name) {
         permissions.require(Resource.SERVICE, Access.WRITE, name);
         requireOnStored(Resource.SERVICE, Access.WRITE, CatalogReads.serviceSpelling(state, name));

@@ -42,7 +42,8 @@ public final class Revocations {
         if (claim.index().isPresent()) {
             return claim.index().getAsLong() <= index;
         }
-        // A follower may be wrong here, but only until it has caught up with the leader, which it never rejects.
+        // Without an index, a follower that lags may wrongly reject a new node. That ends when it catches up, which it
+        // can, because it never rejects its leader.
         return leading || (leader != null && !Names.same(leader, claim.name()));
     }
 }

@@ -277,7 +277,8 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         if (Agentless.isNode(name) && agentlessReserved.getAsBoolean()) {
-            // It joined before the name was reserved, and must neither take the node nor remove it by leaving.
+            // This agent joined before the name "agentless" was reserved. Ignore it, so that it neither takes over that
+            // node nor removes it by leaving.
             if (member.status() == MemberStatus.ALIVE) {
                 LOG.atWarn().addKeyValue("error", Agentless.RESERVED_NAME).log(FAILURE);
             }
@@ -296,7 +297,8 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         }
         String conflict = MemberIdentity.idConflict(consensus.snapshot(), lan, name, member.tag("id"));
         if (conflict != null) {
-            // Whatever its status, it must neither rename the original's node nor remove its Raft peer.
+            // This member has another live member's node ID, as after cloning a machine. Ignore it, so that it neither
+            // renames the original's node nor removes its Raft peer by leaving.
             if (member.status() == MemberStatus.ALIVE) {
                 conflicting.add(name);
                 LOG.atWarn().addKeyValue("error", conflict).log(FAILURE);

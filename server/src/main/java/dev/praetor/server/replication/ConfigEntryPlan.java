@@ -112,8 +112,8 @@ final class ConfigEntryPlan {
     }
 
     /**
-     * A round ends at its first rejected command. If that were a permissive entry, every round would stop before it
-     * reached the mesh entry that allows the mode.
+     * Returns the commands for a round that is too large to try first. Permissive mutual TLS is allowed temporarily if
+     * an entry needs it. A round ends at its first rejected command, so otherwise every round would stop at that entry.
      */
     private static List<Command> untried(List<Change> changes, @Nullable MeshConfigEntry mesh) {
         List<Change> ordered = new ArrayList<>();
@@ -132,8 +132,9 @@ final class ConfigEntryPlan {
     }
 
     /**
-     * The mesh entry must allow permissive mutual TLS only when it is turned on, and may have forbidden it again since.
-     * Allows it for the rest of the round, which grants nothing because clients write config entries in the primary.
+     * Returns a change that allows permissive mutual TLS for the rest of the round. The primary's mesh entry allowed it
+     * when the service turned it on, but may have forbidden it since. Clients cannot exploit this, because they write
+     * config entries only in the primary.
      */
     private static Change allowPermissive(@Nullable MeshConfigEntry mesh) {
         MeshConfigEntryBuilder builder =

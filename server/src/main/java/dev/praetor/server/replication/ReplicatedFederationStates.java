@@ -52,7 +52,10 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
         return entry(state, state.raftIndex().modifyIndex());
     }
 
-    /** A state has no hash. Its index in the primary identifies it, and its time does after a restore. */
+    /**
+     * A federation state has no hash, so its version is its index in the primary plus its update time. The time is
+     * needed because a restore can reuse an index.
+     */
     private static Entry entry(FederationState state, @Unsigned long primaryIndex) {
         String version = Long.toUnsignedString(primaryIndex) + " " + state.updatedAt();
         return new Entry(state.datacenter(), Bytes.of(version), primaryIndex);

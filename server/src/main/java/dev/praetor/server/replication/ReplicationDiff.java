@@ -44,7 +44,9 @@ public record ReplicationDiff(List<String> removed, List<String> written) {
         return entries.stream().sorted(Comparator.comparing(Entry::key)).toList();
     }
 
-    /** Known content is always compared, so that a replica that went wrong for any reason is repaired. */
+    /**
+     * Compares by content if the listing has it, which also repairs a replica that has diverged; otherwise by index.
+     */
     private static boolean isChanged(Entry original, Entry replica, @Unsigned long since) {
         return original.content() == null
                 ? Long.compareUnsigned(original.index(), since) > 0

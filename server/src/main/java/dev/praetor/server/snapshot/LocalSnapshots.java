@@ -151,7 +151,7 @@ public final class LocalSnapshots implements SnapshotService {
 
     private void propose(IncomingSnapshot incoming, RestoreProposals proposals) throws IOException {
         String id = UUID.randomUUID().toString();
-        // The other cluster may have continued after the snapshot, and its clients may now come here.
+        // Clients of the snapshot's cluster may have seen indexes beyond the snapshot, so skip those.
         boolean skipIndexes = incoming.isFromAnotherCluster(consensus);
         try {
             incoming.read(state -> proposals.restore(new RestoreSteps(

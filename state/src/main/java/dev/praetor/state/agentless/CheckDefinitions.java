@@ -65,8 +65,9 @@ public final class CheckDefinitions {
     }
 
     /**
-     * Removes a check's definition, if it has one. A restore can bring definitions into a cluster that still has older
-     * servers. Those leave them untouched, so until the feature is in use all servers must.
+     * Removes a check's definition, if it has one. Does nothing until the feature is in use. Before that, a restore may
+     * have brought definitions into a cluster with older servers, which would leave them untouched, and the replicas
+     * would differ.
      */
     public static void remove(Transaction transaction, String node, String checkId) {
         if (Agentless.isNode(node) && UsedFeatures.contains(transaction, Feature.AGENTLESS)) {

@@ -5,7 +5,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.state.table.StateReader;
 
-/** Tells the node of cluster-owned instances from an ordinary node that had its name first. */
+/** Distinguishes the node {@code agentless} of cluster-owned instances from an ordinary node with that name. */
 public final class AgentlessNode {
 
     private AgentlessNode() {}

@@ -94,7 +94,7 @@ public record GetNodeServices(Scope scope, String nodeNameOrId) implements Query
                 List.of(byName, CatalogTables.NODES.interest(scope), CatalogTables.SERVICES.interest(scope)));
     }
 
-    /** While a node has this name, no other node can be the result. */
+    /** Narrows the interest to one node if the name matched, because a match by name takes precedence over IDs. */
     @Override
     public @Nullable Interest interestOf(@Nullable NodeServices result) {
         if (!mayBeId()) {

@@ -70,7 +70,10 @@ final class EntryChecks {
         ServiceGraph.validate(entries, ChainChecks.forSingleWrite(), entry, true);
     }
 
-    /** The mesh config entry must allow permissive mode only at the time it is enabled. */
+    /**
+     * Rejects a switch to permissive mode unless the mesh config entry allows it. An entry that is already permissive
+     * may stay so.
+     */
     private static void requirePermissiveAllowed(Entries entries, String mode, String before) {
         if (!mode.equals(PERMISSIVE) || before.equals(PERMISSIVE)) {
             return;

@@ -46,7 +46,9 @@ public record HealthWithThresholds(ListHealthByService instances, boolean enable
                 : instances.interest();
     }
 
-    /** The marks of named services already cover their thresholds. */
+    /**
+     * Whether the query must watch all thresholds. If it names its services, a changed threshold raises their marks.
+     */
     private boolean readsAllThresholds() {
         return enabled && instances.services().isEmpty();
     }

@@ -62,8 +62,8 @@ public final class Rewind {
             LongConsumer meter) {
         Transaction transaction = new Transaction(current.tables());
         transaction.begin(index);
-        // Removals come first, because a renamed service is two objects that share one row, and a node ID
-        // that moved is one index entry that two nodes share.
+        // Remove before adding. A renamed service is two objects in the history but one row in the table, so removing
+        // the new name afterward would delete the restored row. The same holds for a node ID that moved between nodes.
         for (HistoryRecord record : firstChanges) {
             if (!record.op().existedBefore() || record.kind() == HistoryKind.NODE) {
                 meter.accept(record.size());

@@ -118,7 +118,7 @@ public final class InterestIndex<S> {
         }
     }
 
-    /** Returns all subscriptions, for evaluation after the whole state is replaced. */
+    /** Returns all subscriptions. Tests use it to find leaks. */
     public synchronized Set<S> all() {
         Set<S> all = new LinkedHashSet<>();
         exact.values().forEach(all::addAll);

@@ -55,7 +55,7 @@ final class ApplyCaRotation implements CommandHandler<CaRotationCommand> {
         }
     }
 
-    /** Also deletes the join tokens, because they make a new machine trust the old CA. */
+    /** Makes the new CA the signer. Deletes all join tokens, because a machine that used one would trust the old CA. */
     private static void switchSigner(ClusterAuthority authority, CaRotation rotation, Transaction transaction) {
         transaction.put(
                 JoinTables.AUTHORITY,

@@ -26,7 +26,10 @@ public record KeptRecord(int type, Bytes key, Bytes value) implements HeapSize.T
             },
             in -> new KeptRecord(in.int32(), in.rawString(), in.rawString()));
 
-    /** The leader and the probing server, which may be the same, each keep another copy of a check's definition. */
+    /**
+     * Counts a check's definition three times, because the leader and the probing server each keep another copy, and
+     * may be the same server.
+     */
     @Override
     public long heapBytes() {
         int copies = key.startsWith(CHECK_PREFIX) ? 3 : 1;

@@ -75,8 +75,9 @@ public final class Deadlines {
     }
 
     /**
-     * Returns whether ordinary writes must update deadlines. A restore can bring deadlines into a cluster that still
-     * has older servers. Those leave them untouched, so until the feature is in use all servers must.
+     * Returns whether ordinary writes must update deadlines. They do so only once the feature is in use. Before that, a
+     * restore may have brought deadlines into a cluster with older servers, which would leave them untouched, and the
+     * replicas would differ.
      */
     static boolean areMaintained(StateReader state) {
         return ENTRIES.existsIn(state) && UsedFeatures.contains(state, Feature.TTL);

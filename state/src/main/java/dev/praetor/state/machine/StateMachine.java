@@ -118,7 +118,7 @@ public final class StateMachine {
         } catch (RuntimeException | StackOverflowError failure) {
             undo();
             index = clientIndex(raftIndex);
-            // Each command is replayed once at most, however many others fail.
+            // Take a checkpoint, so that the next failure does not replay the same commands again.
             snapshot();
             return failed(raftIndex, command.type(), failure);
         }

@@ -29,9 +29,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds terminating gateways to the mesh endpoints of their services. This starts together with virtual IPs, so that
- * servers of earlier releases apply the same commands to the same state. From then on, commands raise the marks of the
- * linked services, and the queries keep their narrow interest.
+ * Adds terminating gateways to the mesh endpoints of their services. Commands do so only once virtual IPs are enabled,
+ * when all servers are known to support it; before that, older servers would compute a different state. A change to a
+ * gateway then raises the marks of its services, so a query for a service need not watch the gateways.
  */
 public final class TerminatingGateways {
 

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the peering commands. The state machine protects the transaction, so they may reject after a write. */
+/**
+ * Applies the peering commands. They may reject a command after a write, because the state machine enables rollback for
+ * them.
+ */
 final class PeeringStore {
 
     private PeeringStore() {}
@@ -71,7 +74,10 @@ final class PeeringStore {
         return peering.id();
     }
 
-    /** Until the secret arrives, an existing peering stays as it is unless it was never established. */
+    /**
+     * Stores a dialing peering, which is written once before the secret exchange and once with the secret. The first
+     * write leaves an established peering unchanged, so that a failed exchange does not break it.
+     */
     private static String establish(Peering given, String secret, Transaction transaction) {
         Peering stored = replaced(transaction, given, true);
         if (stored == null && !secret.isEmpty()) {

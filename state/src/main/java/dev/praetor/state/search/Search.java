@@ -85,7 +85,10 @@ public final class Search {
         return new Result(new SearchResult(best.matches(), next, range.last() == null ? rows : 0), isRestricted());
     }
 
-    /** Depends on the permissions alone. If it depended on the rows, a forged cursor could probe for hidden names. */
+    /**
+     * Whether the caller's permissions hide anything. This ignores which rows exist, because a caller could otherwise
+     * use forged cursors to probe for hidden names.
+     */
     private boolean isRestricted() {
         return !query.kinds().stream().allMatch(this::readsAll);
     }

@@ -3,7 +3,7 @@ package dev.praetor.state.system;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.RowCodec;
 
-/** Records that a subject was deleted. Its mark can be reaped once the floor is raised to cover it. */
+/** Records that a subject of the {@link Marks} was deleted, so that its mark can be found and removed later. */
 public record Extinction(@Unsigned long index, MarkKind kind, String name) {
 
     static final RowCodec<Extinction> CODEC = RowCodec.of(

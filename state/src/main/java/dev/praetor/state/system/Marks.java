@@ -5,9 +5,15 @@ import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 
 /**
- * Tracks query indexes per subject. Every command ends by raising the marks of the subjects it touched to its own
- * index. A query returns its subject's mark, and the marks in a change set determine which queries to evaluate again. A
- * result therefore changes exactly when its index increases.
+ * Tracks the index that a query about one subject reports. A <em>subject</em> is the thing that the query names, such
+ * as a service, node or session. Its {@link Mark} is the index at which that query's result last changed.
+ *
+ * <p>The highest modify index of the result's rows would not do: when an instance is deleted, the result changes but no
+ * remaining row does, so blocking queries would miss it. Instead, every command ends by raising the marks of the
+ * subjects that it touched to its own index, which also wakes their watchers.
+ *
+ * <p>The mark of a deleted subject is removed later ({@link Extinction}). A subject without a mark reports the
+ * <em>floor</em>, which is at least as high as every removed mark, so its index never goes backward.
  */
 public final class Marks {
 

@@ -26,7 +26,7 @@ record HttpRequest(
         implements Request {
     private static final int MAX_INLINE_BYTES = 16 * 1024;
 
-    /** The path and query are held as sent, decoded, in the RPC request and in the key of a watch. */
+    /** The copies of the path and query in memory: the raw one, the decoded one, the RPC request and a watch's key. */
     private static final int TARGET_COPIES = 4;
 
     /** The estimated size of a query parameter without its text, in bytes. */

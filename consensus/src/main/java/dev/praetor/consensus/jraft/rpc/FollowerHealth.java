@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FollowerHealth {
 
-    /** Longer than the longest heartbeat interval, after which a failing follower is reported again. */
+    /**
+     * How long a reported problem counts. It exceeds the longest heartbeat interval, so a follower that keeps failing
+     * is reported again before it ends.
+     */
     private static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private volatile long healthyFromNanos = System.nanoTime();

@@ -35,8 +35,8 @@ final class FollowerWait {
     }
 
     /**
-     * A leader retries well within a heartbeat's timeout. After a longer gap, the earlier failures belong to another
-     * term or membership.
+     * Returns when the wait began: at the first of a series of failed heartbeats, or else when this one was sent. A
+     * leader retries quickly, so failures before a long gap belong to another term or membership and do not count.
      */
     @GuardedBy("this")
     private long start(long sentNanos, Duration timeout) {

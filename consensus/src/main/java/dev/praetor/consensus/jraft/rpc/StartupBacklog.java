@@ -14,8 +14,8 @@ public final class StartupBacklog {
     private volatile boolean applied;
 
     /**
-     * Records a leader's request. A new leader may not know the commit index yet, but its first request names the end of
-     * its log. Those entries may be truncated, so a later leader can shorten the backlog.
+     * Sets the end of the backlog from each leader's first request. A new leader may not know the commit index yet, so
+     * the end of its log counts too. Those entries may never commit, so a later leader can lower the end again.
      */
     synchronized void observe(long leaderTerm, long previousIndex, long committedIndex) {
         if (leaderTerm > term) {

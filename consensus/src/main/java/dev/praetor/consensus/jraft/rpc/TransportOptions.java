@@ -29,7 +29,10 @@ public final class TransportOptions extends NodeOptions {
         return super.getElectionTimeoutMs() + allowanceMillis();
     }
 
-    /** Decides when a leader steps down. While the lease is extended, default reads confirm leadership. */
+    /**
+     * Returns the time without a quorum after which a leader steps down. While the lease is extended, default reads
+     * confirm leadership.
+     */
     @Override
     public int getLeaderLeaseTimeoutMs() {
         return super.getLeaderLeaseTimeoutMs() + allowanceMillis();

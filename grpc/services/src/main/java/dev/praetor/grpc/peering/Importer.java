@@ -166,8 +166,9 @@ final class Importer {
     }
 
     /**
-     * Federated datacenters share a trust domain, and proxies use the roots of its oldest bundle. A peering's first
-     * bundle may therefore repeat another's domain, but an existing bundle, which may be older, cannot move to it.
+     * Rejects a trust domain that overlaps another peer's. A peering's first bundle may have the same domain as
+     * another, because federated datacenters share one. A later bundle may not switch to it: proxies use the roots of a
+     * domain's oldest bundle, so an older peer could take the domain over.
      */
     private void requireAvailable(String trustDomain, boolean first, StateSnapshot state) {
         for (TrustBundle other : new PeeringQueries.ListBundles("").run(state).value()) {

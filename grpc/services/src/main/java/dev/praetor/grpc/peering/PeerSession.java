@@ -191,7 +191,10 @@ final class PeerSession {
         }
     }
 
-    /** Slow heartbeats that were delayed arrive together, which says nothing about their interval. */
+    /**
+     * Whether a heartbeat came at a distance from the previous one. Delayed heartbeats arrive in a burst, which must
+     * not make a slow peer look like one that sends them often.
+     */
     private boolean isSpaced(Instant now) {
         return Duration.between(lastHeartbeat, now).compareTo(HEARTBEAT_INTERVAL.dividedBy(2)) > 0;
     }
@@ -299,7 +302,7 @@ final class PeerSession {
                 new Ack("", update.nonce(), update.resourceUrl(), new StreamProto.Rejection(code.number(), message)));
     }
 
-    /** No exporter waits for an acknowledgment, so it goes with the next message, at the latest a heartbeat. */
+    /** Queues an acknowledgment to go out with the next message or heartbeat. No exporter waits for it. */
     private void acknowledge(Ack ack) {
         outbox.defer(Envelope.of(ack));
         if (outbox.controlBytes() > MAX_UNSENT_ACK_BYTES) {

@@ -77,7 +77,7 @@ public final class CredentialPolicy {
             boolean offered = ambient.has(purpose, file)
                     || Stream.concat(DEFAULT_DIRECTORIES.stream(), settings.credentialDirectories().stream())
                             .anyMatch(directory -> contains(directory, file));
-            // A server that names no Vault leaves the choice to the API.
+            // If the server's files name no Vault address, the API caller may send an offered credential to any.
             if (offered && configured.address().isEmpty()) {
                 return;
             }

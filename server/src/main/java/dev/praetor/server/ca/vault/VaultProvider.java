@@ -86,7 +86,10 @@ public final class VaultProvider implements CaProvider {
         return new VaultSigner(rootPem, signed, obsolete ? previous : null);
     }
 
-    /** An external CA that serves as the root also has the cluster's SPIFFE ID, but not a generated name. */
+    /**
+     * Whether this provider created a certificate as its intermediate. The SPIFFE ID is not enough, because an external
+     * CA that serves as the root has it too, so the subject must also have the generated format.
+     */
     private boolean isOwnIntermediate(Certificate certificate) {
         return certificate.names().uris().contains(context.authorityUri())
                 && certificate.subject().matches("CN=(pri|sec)-\\w+\\.vault\\.ca\\.\\w+\\.consul")

@@ -27,8 +27,9 @@ public final class NodeRules {
     }
 
     /**
-     * Keeps the node of cluster-owned instances from becoming an ordinary one. An agent registers its node, with an ID,
-     * before it removes the services that it does not know.
+     * Keeps the node of cluster-owned instances from becoming an ordinary one. An agent with that name would deregister
+     * all of the node's services, because it does not know them. It first registers the node with its ID, so that step
+     * is rejected.
      */
     public static void requireNameAllowed(String node, String id, String address, BooleanSupplier agentlessReserved) {
         if (Agentless.isNode(node)
@@ -38,7 +39,10 @@ public final class NodeRules {
         }
     }
 
-    /** The leader removes a node that has {@code serfHealth} but no agent, and with it every service on that node. */
+    /**
+     * Rejects a {@code serfHealth} check on the node {@code agentless}. The leader would take the node for a departed
+     * agent, and remove it with all its services.
+     */
     public static void requireCheckAllowed(String node, String checkId, BooleanSupplier agentlessReserved) {
         if (Agentless.isNode(node)
                 && Names.same(checkId, HealthCheck.SERF_HEALTH)

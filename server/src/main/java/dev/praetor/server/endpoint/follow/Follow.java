@@ -113,8 +113,8 @@ final class Follow implements ServiceMethod<FollowRequest, FollowResponse> {
     }
 
     /**
-     * If the caller is up to date, the current rows are the ones that it has, so the next result can be compared with
-     * them.
+     * Waits for the next result and omits the rows that the caller already has. Those are known only if the current
+     * result has the caller's index; otherwise the current result is returned in full.
      */
     private Reply<Rows> readChange(FollowRequest request, Permissions permissions) {
         return read(request.target(), request.options(), permissions.asNonBlocking())

@@ -10,7 +10,9 @@ import dev.praetor.server.journal.JournalView;
 import dev.praetor.server.watch.Watches;
 import java.util.function.Function;
 
-/** Runs reads of the journal off the event loops, and no earlier than a plain read would. Thread-safe. */
+/**
+ * Runs reads of the journal off the event loops, once the journal has caught up with the published state. Thread-safe.
+ */
 public record JournalReads(Journal journal, Consensus consensus, Watches watches) {
 
     /**

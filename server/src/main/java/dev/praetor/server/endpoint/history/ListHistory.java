@@ -59,7 +59,10 @@ final class ListHistory implements ServiceMethod<HistoryRequest, IndexedHistory>
                 view -> Responses.unshared(list(view, request, permissions))));
     }
 
-    /** A client may have its index from a newer leader, so only a confirmed leader can call it a future point. */
+    /**
+     * Whether the request's index is beyond this server's journal. The client may have it from a newer leader, so this
+     * server must confirm its leadership before it rejects the index as being in the future.
+     */
     private boolean isAheadOfLeader(HistoryRequest request) {
         return !request.options().allowStale()
                 && Point.indexOrZero(request.since()) > reads.journal().index();

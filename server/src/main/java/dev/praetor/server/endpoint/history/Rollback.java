@@ -51,7 +51,7 @@ final class Rollback implements ServiceMethod<RollbackRequest, RollbackResponse>
 
     @Override
     public Reply<RpcResponse<RollbackResponse>> call(RollbackRequest request, Permissions permissions) {
-        // The first plan holds nothing, so that a denied or invalid request does not delay other writes.
+        // Plan once without blocking other writes, so that a denied or invalid request does not delay them.
         return reads.read(true, view -> plan(view, request, permissions))
                 .then(first -> {
                     Command command = first.command();

@@ -118,7 +118,8 @@ final class KeyExpirer implements LeaderTask {
         }
         long now = expiry.now().toEpochMilli();
         long wait = queue.millisUntilDue(now, expiry.elapsedNanos());
-        // Restored deadlines need the feature in use at once, so that a write without a TTL removes them.
+        // Restored deadlines are maintained only once the TTL feature is in use. Propose a batch at once, even an empty
+        // one, so that overwriting such a key without a TTL removes its deadline.
         if (wait <= 0 || !UsedFeatures.contains(consensus.snapshot(), Feature.TTL)) {
             expire(now);
         } else {

@@ -132,7 +132,10 @@ record PeeringWrites(ServerContext context, PeeringLeader leader) {
         return write(PeeringWrite.MARK_DELETED, deleted, "", permissions).map(_ -> Responses.unshared(true));
     }
 
-    /** The caller has no ACL token, so a wrong secret must not reach the log. */
+    /**
+     * Exchanges an establishment secret for a stream secret. It is checked before anything is proposed, because the
+     * caller has no ACL token and could otherwise fill the Raft log.
+     */
     Reply<RpcResponse<String>> exchangeSecret(SecretExchange request) {
         PeeringSecrets secrets = PeeringTables.secrets(context.proposals().state(), request.peerId());
         if (!PeeringSecrets.matches(secrets.establishment(), request.establishmentSecret())) {

@@ -78,7 +78,7 @@ final class CheckRemedies {
         return remedy + " Server " + server + " runs this check.";
     }
 
-    /** The catalog does not hold the definition, but the output names an unmet expectation. */
+    /** Infers from its output what an HTTP check expects, because the catalog does not hold the definition. */
     private static String httpRequirement(String output) {
         return output.contains("ExpectStatus) Output: ") || output.contains("ExpectBody) Output: ")
                 ? "The endpoint must return the status and body that the check expects"

@@ -79,7 +79,7 @@ public final class EventStreams {
                 .limit(HistoryStream.PAGE_RECORDS)
                 .options(nonBlocking(list.options()))
                 .build();
-        // A follower that is behind the client would take its last event for a future point.
+        // Wait for the client's last index. A lagging follower would otherwise reject it as being in the future.
         HistoryRequest read = HistoryRequestBuilder.from(first)
                 .options(Events.next(first.options(), Point.indexOrZero(first.since()), false, null))
                 .build();

@@ -151,7 +151,8 @@ final class Feed<R> {
                 : Events.next(subject.options(), known.index(), served.isEmpty(), lastFailure);
         @Unsigned long reached = known == null ? 0 : known.index();
         if (!options.allowStale() && served.stream().anyMatch(subscriber -> subscriber.lastEventId > reached)) {
-            // A deposed leader would take a client that resumes from a newer one back in time.
+            // A client has seen a later index, so this may be a deposed leader. Confirm leadership, or the client would
+            // go back to older data.
             options = QueryOptionsBuilder.from(options).requireConsistent(true).build();
         }
         Reply<RpcResponse<FollowResponse>> reply = call(known, 0, options);
@@ -313,7 +314,8 @@ final class Feed<R> {
                         case FollowResponse.ROWS -> {
                             byte[] delta = Delta.since(type, lastEventId, type.rows(past), current.rows())
                                     .event(current.index());
-                            // A stale result may be older than the client's rows, and a delta never leads backward.
+                            // A stale result may be older than the client's rows. A delta must not lead to a lower
+                            // index.
                             yield delta.length > 0 && current.index() < lastEventId ? null : delta;
                         }
                         default -> null;
@@ -325,7 +327,10 @@ final class Feed<R> {
             reply.succeed(Events.response(this, meta));
         }
 
-        /** A stream never begins if its connection closed just as the response was ready. Called once per heartbeat. */
+        /**
+         * Whether this stream has waited to begin since the previous heartbeat. That happens if its connection closed
+         * just as the response was ready. Call it once per heartbeat.
+         */
         boolean isAbandoned() {
             boolean abandoned = overdue;
             overdue = start != null;

@@ -142,7 +142,10 @@ final class HistoryStream implements Streaming {
         }
     }
 
-    /** A queued heartbeat can leave no room for a large chunk. Heartbeats pause until it is accepted. */
+    /**
+     * Sends a chunk, or retries once the queue has drained. Heartbeats pause meanwhile, because even one in the queue
+     * can leave no room for a large chunk.
+     */
     private void deliver(byte[] chunk) {
         Output open = Objects.requireNonNull(output);
         if (open.offer(chunk)) {

@@ -116,7 +116,10 @@ public final class JoinEndpoints {
         return new WriteRequest(common.token(request));
     }
 
-    /** The call outlives a closed connection, so that disconnecting does not get around the limit. */
+    /**
+     * Enrolls a node. A closed connection does not cancel the call or free its slot, so a client cannot get around the
+     * limit on concurrent joins by disconnecting.
+     */
     private Reply<Response> join(Request request) {
         requireSmallBody(request);
         JoinRequest body = JsonBody.lenient(request, JoinRequestCodec.INSTANCE, JoinRequestCodec.ZERO);
