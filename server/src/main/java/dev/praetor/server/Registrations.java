@@ -15,13 +15,14 @@ import java.util.function.Function;
 /** Everything that a server's modules have registered. Modified only by the thread that starts the server. */
 final class Registrations implements ModuleRegistry {
 
-    private final Services.Builder services = Services.builder();
+    private final Services services;
     private final LeaderTasks leaderTasks;
     private final List<Runnable> onStart = new ArrayList<>();
     private final List<Runnable> beforeRaftStops = new ArrayList<>();
     private final List<Runnable> afterRaftStops = new ArrayList<>();
 
-    Registrations(LeaderTasks leaderTasks) {
+    Registrations(Services services, LeaderTasks leaderTasks) {
+        this.services = services;
         this.leaderTasks = leaderTasks;
     }
 
@@ -53,17 +54,6 @@ final class Registrations implements ModuleRegistry {
     @Override
     public void afterRaftStops(Runnable action) {
         afterRaftStops.add(action);
-    }
-
-    /**
-     * @throws IllegalStateException unless the registered methods are exactly the declared ones
-     */
-    void requireDeclaredMethods() {
-        services.requireDeclaredMethods();
-    }
-
-    Services services() {
-        return services.build();
     }
 
     void start() {

@@ -1,10 +1,15 @@
 package dev.praetor.server;
 
+import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
+import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.protocol.snapshot.SnapshotService;
@@ -16,7 +21,6 @@ import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.dispatch.StreamTokens;
 import dev.praetor.server.endpoint.acl.AclInitializer;
 import dev.praetor.server.feature.FeatureGate;
-import dev.praetor.server.feature.GatedRouter;
 import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.phase.PhaseGate;
@@ -27,7 +31,6 @@ import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.ForwardedReads;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.LeaderTokens;
-import dev.praetor.server.route.ObservedRouter;
 import dev.praetor.server.route.Placement;
 import dev.praetor.server.route.RemoteLeader;
 import dev.praetor.server.route.ServerClient;
@@ -46,42 +49,44 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The path from a server's callers to its endpoints: forwarding, waiting for a leader, and token resolution. */
-final class RequestRouting implements AutoCloseable {
+/**
+ * The server's part of the request chain, from a caller to an endpoint; {@link #call} lists its steps. Snapshot requests
+ * and change streams share its token resolver and its wait for a leader. Thread-safe.
+ */
+final class RequestRouting implements Router, AutoCloseable {
+
+    final DatacenterRoutes datacenters;
+    final Replication replication;
+    final TokenResolver tokens;
+    final GuardedCalls guard;
 
     private final ServerSettings settings;
     private final ServerTools tools;
-    private final Consensus consensus;
-    private final Replication replication;
-    private final PhaseGate phase;
+    private final WriteChain writes;
     private final @Nullable Relay relay;
+    private final CallObserver observer;
     private final @Nullable RemoteLeader leader;
-    private final LeaderHold hold;
     private final ForwardedReads reads;
     private final Placement placement;
-    private final TokenResolver tokens;
-    private final GuardedCalls guard;
-    private final CallTimes times;
-    private final DatacenterRoutes datacenters;
-    private volatile CallObserver observer = CallObserver.NONE;
+    private final Router dispatch;
 
     RequestRouting(
             ServerSettings settings,
             ServerTools tools,
-            Consensus consensus,
-            Replication replication,
-            PhaseGate phase,
-            @Nullable Relay relay) {
+            ServerExtensions extensions,
+            WriteChain writes,
+            Services services,
+            AppliedIndex applied) {
         this.settings = settings;
         this.tools = tools;
-        this.consensus = consensus;
-        this.replication = replication;
-        this.phase = phase;
-        this.relay = relay;
+        this.writes = writes;
+        Consensus consensus = writes.consensus();
+        relay = extensions.relay();
+        observer = extensions.callObserver().apply(consensus);
         ServerLinks links = tools.links();
         ServerTimings timings = settings.timings();
         leader = links == null ? null : new RemoteLeader(consensus, settings.nodeId(), links.servers());
-        hold = new LeaderHold(
+        LeaderHold hold = new LeaderHold(
                 timings.rpcHold(),
                 tools.timers(),
                 tools.watchExecutor(),
@@ -90,9 +95,7 @@ final class RequestRouting implements AutoCloseable {
                 consensus::hasCaughtUp);
         reads = new ForwardedReads(tools.watchExecutor());
         placement = new Placement(settings.datacenter(), hold);
-        tokens = settings.acl().enabled() ? createTokenResolver() : TokenResolver.OFF;
-        guard = new GuardedCalls(tokens, this::hasInitialTokens);
-        times = new CallTimes(
+        CallTimes times = new CallTimes(
                 timings.rpcClient(), timings.rpcHold(), settings.watches().queryTimes());
         datacenters = links == null
                 ? DatacenterRoutes.none(settings.datacenter())
@@ -104,11 +107,78 @@ final class RequestRouting implements AutoCloseable {
                         tools.random(),
                         times,
                         token -> StateTokenResolver.isLocal(consensus.snapshot(), token));
+        // A secondary datacenter resolves tokens through this chain, which in turn needs the resolver.
+        replication = new Replication(
+                settings.primary(),
+                settings.acl(),
+                consensus,
+                this::requireFeature,
+                datacenters.calls()::names,
+                tools.clock(),
+                tools.timers(),
+                tools.leaderExecutor(),
+                tools.leaderObserver());
+        tokens = settings.acl().enabled() ? createTokenResolver() : TokenResolver.OFF;
+        guard = new GuardedCalls(tokens, this::hasInitialTokens);
+        dispatch = new ServerRouter(
+                services,
+                placement,
+                links == null || leader == null ? null : new ServerClient(links.calls(), leader),
+                reads,
+                datacenters.calls(),
+                times,
+                guard,
+                applied,
+                writes.phase(),
+                observer);
+    }
+
+    /**
+     * Handles an RPC from the server port, or from this server's agent, whose part of the chain is in
+     * {@code ServerCore.routers}. During a migration, the {@link Relay} first decides whether Consul gets the RPC
+     * instead. The steps are:
+     *
+     * <ol>
+     *   <li>The observer measures the RPC. It is first, so that it counts each RPC once, including those that a later
+     *       step rejects or routes again.
+     *   <li>A request that only the primary datacenter can handle is addressed to it. This precedes the other steps,
+     *       because they depend on the target datacenter.
+     *   <li>The feature gate rejects a method that some server lacks. It precedes forwarding, so that the error names
+     *       the old servers even if the leader is one of them.
+     *   <li>{@link ServerRouter} forwards the RPC, or resolves its token and calls the endpoint. An endpoint's writes
+     *       then pass the {@link WriteChain}.
+     * </ol>
+     */
+    @Override
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        return observer.receive(method, request, () -> {
+            Q addressed =
+                    settings.primary().redirect(method, request, settings.acl().enabled());
+            return requireFeature(method, addressed, caller);
+        });
+    }
+
+    private <Q, R> Reply<RpcResponse<R>> requireFeature(Method<Q, R> method, Q request, Caller caller) {
+        FeatureGate gate = writes.features();
+        if (gate.isOpen(method.feature()) || isGatedElsewhere(method.routing(), request)) {
+            return dispatch.call(method, request, caller);
+        }
+        return gate.require(method.feature()).then(_ -> dispatch.call(method, request, caller));
+    }
+
+    /**
+     * Another datacenter has its own gate. The leader's gate decides until this server has caught up, because only then
+     * does its state show which features are in use.
+     */
+    private <Q> boolean isGatedElsewhere(Routing<Q> routing, Q request) {
+        String target = routing.datacenter().apply(request);
+        return (!target.isEmpty() && !target.equals(settings.datacenter()))
+                || (routing.kind() == Routing.Kind.LEADER && !placement.hold().canServe(true));
     }
 
     private TokenResolver createTokenResolver() {
         StateTokenResolver stored = new StateTokenResolver(
-                consensus::snapshot,
+                writes.consensus()::snapshot,
                 tools.clock(),
                 settings.datacenter(),
                 settings.acl().allowByDefault());
@@ -118,42 +188,13 @@ final class RequestRouting implements AutoCloseable {
     }
 
     private boolean hasInitialTokens() {
-        if (!phase.isActive()) {
-            // Consul has created them.
+        if (!writes.phase().isActive()) {
+            // This is a standby, and Consul has created the tokens.
             return true;
         }
         return settings.primary().isPrimary()
-                ? AclInitializer.isInitialized(consensus.snapshot(), settings.acl())
+                ? AclInitializer.isInitialized(writes.consensus().snapshot(), settings.acl())
                 : replication.isPrepared();
-    }
-
-    /** Creates the router that delivers RPCs to these services or to another server. Call it once. */
-    Router createRouter(Services services, FeatureGate gate, AppliedIndex applied) {
-        ServerLinks links = tools.links();
-        ServerClient leaderClient = links == null || leader == null ? null : new ServerClient(links.calls(), leader);
-        Router router = new ServerRouter(
-                services,
-                placement,
-                leaderClient,
-                reads,
-                datacenters.calls(),
-                times,
-                guard,
-                applied,
-                phase,
-                () -> observer);
-        Router outermost = replication.router(
-                new GatedRouter(
-                        router,
-                        gate,
-                        settings.datacenter(),
-                        () -> placement.hold().canServe(true)),
-                datacenters.calls()::names);
-        return new ObservedRouter(outermost, () -> observer);
-    }
-
-    void observeCalls(CallObserver calls) {
-        observer = calls;
     }
 
     /** Creates the service that saves and restores snapshots on this server or another. */
@@ -163,7 +204,7 @@ final class RequestRouting implements AutoCloseable {
                 Thread.ofPlatform().daemon().name("snapshot-", 0).factory();
         Executor executor = task -> threads.newThread(task).start();
         SnapshotService local = new LocalSnapshots(
-                consensus,
+                writes.consensus(),
                 meta,
                 tools.clock(),
                 executor,
@@ -179,7 +220,7 @@ final class RequestRouting implements AutoCloseable {
     }
 
     private Permissions snapshotPermissions(String token) {
-        if (!phase.isActive()) {
+        if (!writes.phase().isActive()) {
             throw new RpcException(ErrorCode.NO_LEADER, PhaseGate.INACTIVE);
         }
         return guard.initialPermissions(token);
@@ -187,32 +228,20 @@ final class RequestRouting implements AutoCloseable {
 
     StreamAdmission createStreamAdmission() {
         return new StreamAdmission(
-                () -> relay != null || phase.isActive(),
+                () -> relay != null || writes.phase().isActive(),
                 placement,
                 guard,
                 new StreamTokens(tokens, tools.timers(), tools.watchExecutor()));
     }
 
-    TokenResolver tokens() {
-        return tokens;
-    }
-
-    GuardedCalls guard() {
-        return guard;
-    }
-
-    DatacenterRoutes datacenters() {
-        return datacenters;
-    }
-
     void onLeadership(Leadership leadership) {
-        hold.leadership(leadership);
+        placement.hold().leadership(leadership);
         reads.leadership(leadership);
     }
 
     @Override
     public void close() {
         datacenters.close();
-        hold.close();
+        placement.hold().close();
     }
 }

@@ -37,38 +37,33 @@ import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.probe.ProbeModule;
 import dev.praetor.server.recovery.RecoveryModule;
 import dev.praetor.server.settings.ServerSettings;
+import java.nio.file.Path;
 import java.util.List;
 
-/** The features of a server. Those that {@link ServerNode} or another module uses are fields. */
+/** The built-in features of a server. Those that {@link ServerNode} exposes are fields. */
 final class ServerModules {
 
-    final SessionModule sessions;
-    final HistoryModule history;
-    final ProbeModule probes;
     final OperatorModule operator = new OperatorModule();
-    final JoinModule join = new JoinModule();
     final SettingsModule clusterSettings = new SettingsModule();
     final CleanupModule cleanup = new CleanupModule();
     final BackupModule backups = new BackupModule();
-    final PeeringModule peering = new PeeringModule();
-    final MigrationEndpoints migrationEndpoints = new MigrationEndpoints();
     final AgentlessModule agentless = new AgentlessModule();
+    final SessionModule sessions;
+    final HistoryModule history;
+    final ProbeModule probes;
+    final PeeringModule peering;
 
-    private final ServerSettings settings;
-    private final ServerTools tools;
+    /** All modules, in the order in which their leader tasks start. */
+    final List<ServerModule> all;
 
-    ServerModules(ServerSettings settings, ServerTools tools) {
-        this.settings = settings;
-        this.tools = tools;
+    ServerModules(ServerSettings settings, ServerTools tools, ServerExtensions extensions) {
         sessions = new SessionModule(tools.clock(), tools.timers());
         history = new HistoryModule(settings, tools);
         probes = new ProbeModule(agentless, tools.clock(), tools.timers());
-    }
-
-    /** Lists all modules, in the order in which their leader tasks start. Call once. */
-    List<ServerModule> list(boolean migrating) {
+        peering = new PeeringModule(extensions.peeringEnabled(), extensions.peerStreams());
         GatewayModule gateways = new GatewayModule();
-        return List.of(
+        Path raftDirectory = ConsensusFactories.directory(settings);
+        all = List.of(
                 clusterSettings,
                 new ClockModule(tools.expiry()),
                 new EventModule(),
@@ -96,18 +91,13 @@ final class ServerModules {
                 history,
                 new IntentionModule(),
                 new InternalModule(),
-                join,
+                new JoinModule(),
                 new KeyringModule(),
-                migrationEndpoints,
+                new MigrationEndpoints(extensions.migration()),
                 peering,
-                new PraetorModule(
-                        tools.clock(),
-                        tools.timers(),
-                        ConsensusFactories.directory(settings),
-                        agentless,
-                        probes::serverOf),
+                new PraetorModule(tools.clock(), tools.timers(), raftDirectory, agentless, probes::serverOf),
                 new QueryModule(),
-                new RecoveryModule(ConsensusFactories.directory(settings), backups, clusterSettings, migrating),
+                new RecoveryModule(raftDirectory, backups, clusterSettings, extensions.relay() != null),
                 new SidecarModule(),
                 gateways,
                 new StatusModule(),

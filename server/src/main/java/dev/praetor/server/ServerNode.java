@@ -1,5 +1,7 @@
 package dev.praetor.server;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -14,8 +16,6 @@ import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.server.admission.CheckedConsensus;
-import dev.praetor.server.admission.QuotaConsensus;
-import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.admission.StoreUsage;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.backup.BackupModule;
@@ -28,18 +28,11 @@ import dev.praetor.server.dispatch.AclChanges;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
-import dev.praetor.server.endpoint.join.JoinModule;
-import dev.praetor.server.endpoint.migration.MigrationEndpoints;
 import dev.praetor.server.endpoint.peering.PeeringModule;
 import dev.praetor.server.events.PoolBroadcast;
-import dev.praetor.server.feature.FeatureGate;
-import dev.praetor.server.feature.FeatureSource;
-import dev.praetor.server.feature.RpcFeatureSource;
-import dev.praetor.server.flap.FlapDamper;
 import dev.praetor.server.journal.JournalService;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTasks;
-import dev.praetor.server.leader.StateReplacement;
 import dev.praetor.server.members.PraetorServersOnly;
 import dev.praetor.server.members.ServerRule;
 import dev.praetor.server.members.ServerTags;
@@ -47,12 +40,8 @@ import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.LogObserver;
 import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
-import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.probe.ProbeModule;
-import dev.praetor.server.replication.Replication;
-import dev.praetor.server.route.CallObserver;
 import dev.praetor.server.route.RpcCalls;
 import dev.praetor.server.route.StreamAdmission;
 import dev.praetor.server.route.WriteOrigins;
@@ -62,8 +51,6 @@ import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.machine.StateMachine;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -77,28 +64,27 @@ public final class ServerNode implements AutoCloseable {
      */
     private static final long FIRST_INDEX_OFFSET = 10;
 
-    private final CheckedConsensus consensus;
-    private final StoreQuota quota;
-    private final FlapDamper damper;
-    private final Watches watches;
     private final ServerModules builtIn;
+    private final Watches watches;
+    private final WriteChain writes;
     private final RequestRouting routing;
-    private final Registrations registrations;
     private final Router router;
-    private final MeshCa meshCa;
-    private final SnapshotService snapshots;
     private final CallHandler calls;
     private final WriteOrigins origins;
+    private final SnapshotService snapshots;
     private final StreamAdmission admission;
+    private final ServerContext context;
+    private final Registrations registrations;
     private final Runnable stopExecutors;
 
     private ServerNode(
             ServerSettings settings,
             ServerTools tools,
             ConsensusFactory factory,
-            ServerRelease release,
+            ServerExtensions extensions,
             Runnable stopExecutors) {
         this.stopExecutors = stopExecutors;
+        builtIn = new ServerModules(settings, tools, extensions);
         watches = new Watches(
                 tools.clock(),
                 tools.timers(),
@@ -106,107 +92,96 @@ public final class ServerNode implements AutoCloseable {
                 tools.readExecutor(),
                 settings.watches(),
                 tools.random());
-        builtIn = new ServerModules(settings, tools);
-        Relay relay = release.relay();
-        List<ServerModule> modules = new ArrayList<>(builtIn.list(relay != null));
-        if (relay != null) {
-            modules.add(relay);
-        }
-
-        // Modules come first, so that their state, such as a lock delay, is current when a watch fires.
-        CommitListeners listeners = new CommitListeners();
-        modules.forEach(module -> module.addListeners(listeners));
-        release.extraModules().forEach(module -> module.addListeners(listeners));
-        StateReplacement replacement = new StateReplacement();
-        AclChanges aclChanges = new AclChanges(tools.watchExecutor());
-        listeners.add("leader", (_, _) -> {}, _ -> replacement.onReplaced());
-        listeners.add("heap", new StateMemory());
-        listeners.add("watches", watches);
-        listeners.add("acl_changes", (_, changes) -> aclChanges.committed(changes), _ -> aclChanges.replaced());
-        listeners.add("raft_metrics", new CommitMetrics(tools.logObserver()));
+        CommitListeners listeners = createListeners(tools, extensions);
         StateMachine machine = new StateMachine(FIRST_INDEX_OFFSET, failure -> Tasks.failed("fsm_apply", failure));
-        Consensus raft = builtIn.history.startStamping(
-                () -> factory.start(machine, listeners), settings.nodeName(), tools.clock());
-        NodeNames nodeNames = new NodeNames(raft, tools.pools().lan(), settings.nodeId(), settings.nodeName());
-        FeatureGate gate = new FeatureGate(
-                settings.nodeId(),
-                release.features(),
-                raft,
-                peerFeatures(tools.links()),
-                nodeNames,
-                tools.clock(),
-                tools.leaderExecutor());
-        quota = new StoreQuota(raft, tools.pools().lan(), settings.nodeName(), tools.clock());
-        PhaseGate phase = new PhaseGate(gate.consensus(), relay != null);
-        damper = new FlapDamper(
-                relay == null ? phase : relay.consensus(phase),
-                machine.schema(),
-                tools.clock(),
-                tools.timers(),
-                tools.watchExecutor());
-        consensus = new CheckedConsensus(new QuotaConsensus(damper, machine.schema(), quota), tools.watchExecutor());
-        watches.attach(consensus);
+        Consensus raft = startRaft(factory, machine, listeners);
+        writes = WriteChain.over(raft, machine.schema(), history().journal(), settings, tools, extensions);
+        // Raft publishes to the watches and they read from Raft, so one of the two has to be linked afterward.
+        watches.attach(writes.consensus());
 
-        Replication replication = new Replication(
-                settings.primary(),
-                settings.acl(),
-                consensus,
-                tools.clock(),
-                tools.timers(),
-                tools.leaderExecutor(),
-                tools.leaderObserver());
-        routing = new RequestRouting(settings, tools, consensus, replication, phase, relay);
-        aclChanges.attach(routing.guard());
-        meshCa = new MeshCa(new CaTools(
+        Relay relay = extensions.relay();
+        Services services = new Services();
+        routing = new RequestRouting(settings, tools, extensions, writes, services, watches.applied());
+        router = relay == null ? routing : relay.router(routing);
+        origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
+        CallHandler localCalls = new RpcCalls(services, routing, origins);
+        calls = relay == null ? localCalls : relay.calls(localCalls);
+        snapshots = routing.createSnapshotService(watches.metaSource());
+        admission = routing.createStreamAdmission();
+
+        context = createContext(settings, tools);
+        registrations = startModules(services, listeners, extensions);
+    }
+
+    /** Modules come first, so that their state, such as a lock delay, is current when a watch fires. */
+    private CommitListeners createListeners(ServerTools tools, ServerExtensions extensions) {
+        CommitListeners listeners = new CommitListeners();
+        builtIn.all.forEach(module -> module.addListeners(listeners));
+        extensions.modules().forEach(module -> module.addListeners(listeners));
+        // Count the state against the heap, so that pools and caches leave room for it.
+        HeapPool heap = HeapPool.of(HeapShare.STATE);
+        listeners.add("heap", (state, _) -> heap.set(state.heapBytes()), state -> heap.set(state.heapBytes()));
+        listeners.add("watches", watches);
+        listeners.add("raft_metrics", new CommitMetrics(tools.logObserver()));
+        return listeners;
+    }
+
+    private Consensus startRaft(ConsensusFactory factory, StateMachine machine, CommitListeners listeners) {
+        try {
+            return factory.start(machine, listeners);
+        } catch (RuntimeException failure) {
+            history().close();
+            throw failure;
+        }
+    }
+
+    private ServerContext createContext(ServerSettings settings, ServerTools tools) {
+        CheckedConsensus consensus = writes.consensus();
+        CaTools caTools = new CaTools(
                 settings,
                 consensus,
-                replication.primary(),
+                routing.replication.primary(),
                 tools.clock(),
                 tools.expiry(),
                 tools.timers(),
-                tools.readExecutor()));
-        ServerContext context = new ServerContext(
+                tools.readExecutor());
+        return new ServerContext(
                 settings,
                 tools,
                 consensus,
                 watches,
                 new Proposals(consensus),
-                routing.tokens(),
-                routing.datacenters().calls(),
-                replication,
-                gate,
+                routing.tokens,
+                routing.datacenters.calls(),
+                routing.replication,
+                writes.features(),
                 new PoolBroadcast(tools.pools().lan()),
-                nodeNames,
-                meshCa,
-                quota,
-                () -> builtIn.agentless.isNameReserved(raft.snapshot()));
-        LeaderTasks leaderTasks = new LeaderTasks(tools.leaderExecutor(), tools.timers(), nodeNames, phase::runsTasks);
-        leaderTasks.add("flap_damping", _ -> damper.leaderTask());
-        registrations = new Registrations(leaderTasks);
-        modules.forEach(module -> module.register(registrations, context));
-        registrations.requireDeclaredMethods();
-        release.extraModules().forEach(module -> module.register(registrations, context));
-        replacement.attach(leaderTasks);
-
-        Services services = registrations.services();
-        Router localRouter = routing.createRouter(services, gate, watches.applied());
-        router = relay == null ? localRouter : relay.router(localRouter);
-        meshCa.attach(router);
-        origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
-        CallHandler localCalls = new RpcCalls(services, localRouter, origins);
-        calls = relay == null ? localCalls : relay.calls(localCalls);
-        snapshots = routing.createSnapshotService(watches.metaSource());
-        admission = routing.createStreamAdmission();
-        if (relay != null) {
-            relay.start(leaderTasks);
-        }
-        registrations.start();
-        consensus.onLeadership(leaderTasks::leadership);
-        consensus.onLeadership(this::onLeadership);
+                new NodeNames(consensus, tools.pools().lan(), settings),
+                new MeshCa(caTools, router),
+                writes.quota(),
+                () -> builtIn.agentless.isNameReserved(consensus.snapshot()));
     }
 
-    private static FeatureSource peerFeatures(@Nullable ServerLinks links) {
-        return links == null ? FeatureSource.NO_PEERS : new RpcFeatureSource(links.calls(), links.servers()::server);
+    /** Lets every module register its methods and leader tasks, and then starts to follow the leadership. */
+    private Registrations startModules(Services services, CommitListeners listeners, ServerExtensions extensions) {
+        ServerTools tools = context.tools();
+        LeaderTasks tasks =
+                new LeaderTasks(tools.leaderExecutor(), tools.timers(), context.nodeNames(), writes.phase()::runsTasks);
+        tasks.add("flap_damping", _ -> writes.damper().leaderTask());
+        Registrations registry = new Registrations(services, tasks);
+        builtIn.all.forEach(module -> module.register(registry, context));
+        services.requireDeclaredMethods();
+        extensions.modules().forEach(module -> module.register(registry, context));
+        // These two concern only leader tasks and blocking queries, so they do not need the replayed entries.
+        listeners.add("leader", (_, _) -> {}, _ -> tasks.stateReplaced());
+        listeners.add("acl_changes", new AclChanges(routing.guard, tools.watchExecutor()));
+        if (extensions.relay() != null) {
+            extensions.relay().start(tasks);
+        }
+        registry.start();
+        consensus().onLeadership(tasks::leadership);
+        consensus().onLeadership(this::onLeadership);
+        return registry;
     }
 
     /**
@@ -228,24 +203,11 @@ public final class ServerNode implements AutoCloseable {
             LogObserver log,
             LeaderObserver tasks,
             @Nullable ServerLinks links,
-            FatalErrorHandler fatal) {
-        return start(settings, clock, timers, pools, log, tasks, links, fatal, ServerRelease.CURRENT);
-    }
-
-    /** Starts a server on its own threads, with the modules and relay of a release. */
-    public static ServerNode start(
-            ServerSettings settings,
-            Clock clock,
-            Timers timers,
-            Pools pools,
-            LogObserver log,
-            LeaderObserver tasks,
-            @Nullable ServerLinks links,
             FatalErrorHandler fatal,
-            ServerRelease release) {
+            ServerExtensions extensions) {
         ServerRule rule = links == null ? ServerRule.ALL : new PraetorServersOnly(pools, settings.datacenter());
-        if (release.relay() != null) {
-            rule = release.relay().serverRule();
+        if (extensions.relay() != null) {
+            rule = extensions.relay().serverRule();
         }
         ServerExecutors tools = new ServerExecutors(clock, timers, pools, rule, log, tasks, links);
         try {
@@ -253,7 +215,7 @@ public final class ServerNode implements AutoCloseable {
                     settings,
                     tools.tools(),
                     ConsensusFactories.of(settings, tools.tools(), fatal),
-                    release,
+                    extensions,
                     tools::close);
         } catch (RuntimeException failure) {
             tools.close();
@@ -271,18 +233,14 @@ public final class ServerNode implements AutoCloseable {
                 LogObserver.NONE,
                 LeaderObserver.NONE,
                 null,
-                fatal);
+                fatal,
+                ServerExtensions.NONE);
     }
 
     /** Starts a server with the caller's tools and consensus factory. The caller stops the tools. */
-    public static ServerNode start(ServerSettings settings, ServerTools tools, ConsensusFactory factory) {
-        return start(settings, tools, factory, ServerRelease.CURRENT);
-    }
-
-    /** Like {@link #start(ServerSettings, ServerTools, ConsensusFactory)}, but runs another release. */
     public static ServerNode start(
-            ServerSettings settings, ServerTools tools, ConsensusFactory factory, ServerRelease release) {
-        return new ServerNode(settings, tools, factory, release, () -> {});
+            ServerSettings settings, ServerTools tools, ConsensusFactory factory, ServerExtensions extensions) {
+        return new ServerNode(settings, tools, factory, extensions, () -> {});
     }
 
     private void onLeadership(Leadership leadership) {
@@ -297,14 +255,9 @@ public final class ServerNode implements AutoCloseable {
         return router;
     }
 
-    /** Sets the observer that measures all later RPCs. */
-    public void observeCalls(CallObserver observer) {
-        routing.observeCalls(observer);
-    }
-
     /** Returns the routes to other datacenters. */
     public DatacenterRoutes datacenters() {
-        return routing.datacenters();
+        return routing.datacenters;
     }
 
     /** Returns the service that saves and restores snapshots. */
@@ -332,7 +285,7 @@ public final class ServerNode implements AutoCloseable {
 
     /** Returns the token resolver for requests that the enclosing agent handles itself. */
     public TokenResolver tokenResolver() {
-        return routing.tokens();
+        return routing.tokens;
     }
 
     /** Returns the admission check for change streams. */
@@ -340,14 +293,14 @@ public final class ServerNode implements AutoCloseable {
         return admission;
     }
 
-    /** Returns the Raft node, for metrics. */
+    /** Returns the Raft node, behind the {@link WriteChain}. */
     public CheckedConsensus consensus() {
-        return consensus;
+        return writes.consensus();
     }
 
     /** Returns the size and quota of the state, for metrics. */
     public StoreUsage storeUsage() {
-        return quota.usage();
+        return writes.quota().usage();
     }
 
     /** Returns the watch engine, for change streams and metrics. */
@@ -371,21 +324,13 @@ public final class ServerNode implements AutoCloseable {
         return builtIn.peering;
     }
 
-    public MigrationEndpoints migrationEndpoints() {
-        return builtIn.migrationEndpoints;
-    }
-
-    public JoinModule join() {
-        return builtIn.join;
-    }
-
     public CleanupModule cleanup() {
         return builtIn.cleanup;
     }
 
     /** Returns the mesh CA. */
     public MeshCa meshCa() {
-        return meshCa;
+        return context.meshCa();
     }
 
     /** Returns the health of the servers, for metrics. */
@@ -395,7 +340,7 @@ public final class ServerNode implements AutoCloseable {
 
     /** Returns a node's tagged addresses from the catalog, such as {@code wan}. Empty if it has none. */
     public Map<String, String> addresses(String nodeName) {
-        Node node = CatalogReads.node(consensus.snapshot(), nodeName);
+        Node node = CatalogReads.node(consensus().snapshot(), nodeName);
         Map<String, String> addresses = node == null ? null : node.taggedAddresses();
         return addresses == null ? Map.of() : addresses;
     }
@@ -412,14 +357,14 @@ public final class ServerNode implements AutoCloseable {
 
     /** Returns the number of checks that flap damping holds critical, or 0 if this server is not the leader. */
     public long flappingChecks() {
-        return damper.heldChecks();
+        return writes.damper().heldChecks();
     }
 
     /** Stops the server and blocks until its files are closed. Idempotent. */
     @Override
     public void close() {
         routing.close();
-        registrations.stop(consensus);
+        registrations.stop(consensus());
         stopExecutors.run();
     }
 }

@@ -99,7 +99,7 @@ public final class TestServer implements AutoCloseable {
                         cluster.links()),
                 (machine, listener) ->
                         LocalConsensus.start(id, cluster.consensus, machine, listener, cluster.applyExecutor(id)),
-                cluster.release);
+                cluster.release.extensions());
     }
 
     boolean isClosed() {

@@ -41,7 +41,10 @@ final class AgentContext {
     final AccessControl access;
     final AgentTokens tokens;
     final LocalPermissions permissions;
+
+    /** Counts RPCs and holds them until the core has started. {@link ServerCore#routers} lists the whole chain. */
     final Router router;
+
     final Routes routes = new Routes();
     final LocalState localState = new LocalState();
     final DeferredComponent<GossipPools> gossip = new DeferredComponent<>();

@@ -15,12 +15,11 @@ import dev.praetor.migration.Coordinator;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.IndexedCARoots;
-import dev.praetor.model.feature.Features;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.ServerRelease;
 import dev.praetor.server.settings.ServerSettings;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +40,12 @@ final class MigrationModule {
     private volatile List<CARoot> consulRoots = List.of();
 
     /** Starts the server. Blocks while reading the Raft log. */
-    MigrationModule(AgentContext agent, ServerSettings settings, GossipPools gossip, @Nullable ServerNetwork network) {
+    MigrationModule(
+            AgentContext agent,
+            ServerSettings settings,
+            GossipPools gossip,
+            @Nullable ServerNetwork network,
+            ServerExtensions extensions) {
         if (network == null) {
             throw new IllegalArgumentException("migration.from_consul needs a server port");
         }
@@ -67,8 +71,7 @@ final class MigrationModule {
                 new LeaderTelemetry(agent.metrics),
                 standby.links(),
                 agent.host.fatal(),
-                new ServerRelease(Features.SUPPORTED, List.of(coordinator), standby));
-        node.migrationEndpoints().attach(coordinator);
+                extensions.migrating(standby, coordinator, List.of(standby, coordinator)));
         // Consul serves peering only over gRPC, which this server's own port pipes to its leader.
         ServerAddress self = Objects.requireNonNull(gossip.servers().server(agent.nodeId));
         router = new ConsulPeering(

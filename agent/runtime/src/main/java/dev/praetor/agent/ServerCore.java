@@ -38,11 +38,13 @@ import dev.praetor.grpc.peering.PeerPort;
 import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.model.connect.CARoot;
+import dev.praetor.model.feature.Features;
 import dev.praetor.protocol.RateClass;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.settings.Enrollment;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.port.PortLimits;
+import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.endpoint.join.LocalEnrollment;
 import dev.praetor.server.route.MsgpackRouter;
@@ -82,12 +84,10 @@ record ServerCore(
     static ServerCore start(AgentContext agent, GossipPools gossip) {
         RuntimeConfig config = agent.config;
         Metrics metrics = agent.metrics;
-        boolean enrollmentEnabled = ServerEnrollment.isEnabled(config);
-        Enrollment enrollment = enrollmentEnabled
+        Enrollment enrollment = ServerEnrollment.isEnabled(config)
                 ? new ServerEnrollment(config, agent.tls, gossip.pools().lan(), agent.host.time(), agent.blocking)
                 : Enrollment.NONE;
-        LocalEnrollment enrolled = FirstStart.enrollment(config, agent::inherited);
-        GatewayFederation federation = gossip.federation();
+        ServerExtensions extensions = extensions(agent);
         ServerNetwork network = agent.host.environment().hasServerPorts()
                 ? new ServerNetwork(
                         config,
@@ -96,7 +96,7 @@ record ServerCore(
                         agent.tls.internal(),
                         new RpcTelemetry(metrics),
                         metrics,
-                        federation,
+                        gossip.federation(),
                         agent.blocking)
                 : null;
         ServerNode node;
@@ -110,7 +110,7 @@ record ServerCore(
                     agent.tokens::ofReplication,
                     enrollment);
             migration = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
-                    ? new MigrationModule(agent, settings, gossip, network)
+                    ? new MigrationModule(agent, settings, gossip, network, extensions)
                     : null;
             node = migration != null
                     ? migration.node()
@@ -123,7 +123,8 @@ record ServerCore(
                                     new LogTelemetry(metrics),
                                     new LeaderTelemetry(metrics),
                                     network == null ? null : network.links(),
-                                    agent.host.fatal());
+                                    agent.host.fatal(),
+                                    extensions);
         } catch (RuntimeException failure) {
             if (network != null) {
                 network.close();
@@ -131,52 +132,92 @@ record ServerCore(
             throw failure;
         }
         try {
+            // The first configuration reaches the server in the same way as a reloaded one.
             ClusterSettingsModule.prepare(agent, node, config).run();
         } catch (ConfigException invalidEnvironment) {
             stop(node, network, migration);
             throw new IllegalArgumentException(invalidEnvironment.text(), invalidEnvironment);
         }
-        // Until there is a leader, the state may not show an agent that already has the name.
-        gossip.reserveAgentlessName(
-                () -> !node.consensus().leadership().leaderId().isEmpty()
-                        && node.agentless().isNameReserved(node.consensus().snapshot()));
-        if (enrollmentEnabled) {
-            Supplier<List<CARoot>> roots = () ->
-                    new ListCaRoots().run(node.consensus().snapshot()).value().all();
-            agent.tls.trustMesh(migration == null ? roots : migration.meshRoots(agent, roots));
-        }
-        if (federation != null) {
-            federation.readStatesFrom(node.consensus()::snapshot);
-        }
-        RpcRateLimiter limiter = new RpcRateLimiter(
-                () -> agent.current().requestLimits(),
-                () -> node.consensus().leadership().leading(),
-                metrics,
-                agent.clock);
-        node.observeCalls(new CallTelemetry(
-                metrics,
-                config.node().datacenter(),
-                () -> node.consensus().leadership().leading()));
-        Router limited = new LimitedRouter(migration == null ? routerOf(config, node) : migration.router(), limiter);
-        Router router = new ThrottledRouter(
-                limited, RateLimit.following(agent::current, RateLimit::ofRpcs), metrics, agent.clock);
-        ServerCore core = new ServerCore(
-                node, network, router, limiter, new PeerPort(node, limited, agent.clock, agent.timers), migration);
-        node.peering().attach(config.settings().get(MeshKeys.PEERING_ENABLED), LeaderStreams::new);
-        if (enrolled != null) {
-            node.join().enable(enrolled);
-        }
-        node.consensus().onLeadership(new LeadershipTelemetry(metrics));
-        if (config.node().devMode()) {
-            // An in-memory log is never shared with another process.
-            gossip.advertiseCluster(agent.nodeId);
-        }
-        node.consensus().onCluster(gossip::advertiseCluster);
-        new ServerTelemetry(metrics, config.node().datacenter(), gossip.pools().lan(), node);
+        follow(agent, gossip, node, migration);
+        ServerCore core = routers(agent, node, network, migration);
         if (network != null) {
             core.open(network, config, metrics);
         }
         return core;
+    }
+
+    /** Returns the parts of the server that only an agent can provide. */
+    private static ServerExtensions extensions(AgentContext agent) {
+        RuntimeConfig config = agent.config;
+        LocalEnrollment enrolled = FirstStart.enrollment(config, agent::inherited);
+        return new ServerExtensions(
+                Features.SUPPORTED,
+                enrolled == null ? List.of() : List.of(enrolled),
+                raft -> new CallTelemetry(
+                        agent.metrics,
+                        config.node().datacenter(),
+                        () -> raft.leadership().leading()),
+                config.settings().get(MeshKeys.PEERING_ENABLED),
+                LeaderStreams::new,
+                null,
+                null);
+    }
+
+    /** Lets the agent's gossip, TLS and metrics read from the server. */
+    private static void follow(
+            AgentContext agent, GossipPools gossip, ServerNode node, @Nullable MigrationModule migration) {
+        Consensus raft = node.consensus();
+        // Until there is a leader, the state may not show an agent that already has the name.
+        gossip.reserveAgentlessName(() ->
+                !raft.leadership().leaderId().isEmpty() && node.agentless().isNameReserved(raft.snapshot()));
+        if (ServerEnrollment.isEnabled(agent.config)) {
+            Supplier<List<CARoot>> roots =
+                    () -> new ListCaRoots().run(raft.snapshot()).value().all();
+            agent.tls.trustMesh(migration == null ? roots : migration.meshRoots(agent, roots));
+        }
+        GatewayFederation federation = gossip.federation();
+        if (federation != null) {
+            federation.readStatesFrom(raft::snapshot);
+        }
+        if (agent.config.node().devMode()) {
+            // An in-memory log has no cluster ID, and is never shared with another process.
+            gossip.advertiseCluster(agent.nodeId);
+        }
+        raft.onCluster(gossip::advertiseCluster);
+        raft.onLeadership(new LeadershipTelemetry(agent.metrics));
+        new ServerTelemetry(
+                agent.metrics, agent.config.node().datacenter(), gossip.pools().lan(), node);
+    }
+
+    /**
+     * Builds the agent's part of the request chain; the server's part is {@code RequestRouting.call}. An RPC from an
+     * HTTP handler passes these layers:
+     *
+     * <ol>
+     *   <li>{@code Api} translates the addresses in the response. It is first, because only HTTP responses are
+     *       translated here and the cache must hold the originals.
+     *   <li>{@link AgentContext#router} counts the RPC, including one that a limit rejects, and holds it until this
+     *       method has run. DNS, anti-entropy and the cache enter here.
+     *   <li>{@link ThrottledRouter} applies {@code limits.rpc_rate} to this agent's own RPCs. It precedes the server's
+     *       limit, as on a client agent, so an RPC that it rejects uses none of the server's allowance.
+     *   <li>{@link LimitedRouter} applies {@code limits.request_limits}, which the server port shares. Peers enter
+     *       here, because their calls are not the agent's own.
+     *   <li>During a migration, {@link MigrationModule#router} sends peering calls to Consul over gRPC.
+     * </ol>
+     */
+    private static ServerCore routers(
+            AgentContext agent, ServerNode node, @Nullable ServerNetwork network, @Nullable MigrationModule migration) {
+        RpcRateLimiter limiter = new RpcRateLimiter(
+                () -> agent.current().requestLimits(),
+                () -> node.consensus().leadership().leading(),
+                agent.metrics,
+                agent.clock);
+        Router server = migration == null ? routerOf(agent.config, node) : migration.router();
+        Router limited = new LimitedRouter(server, limiter);
+        Router throttled = new ThrottledRouter(
+                limited, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, agent.clock);
+        return new ServerCore(
+                node, network, throttled, limiter, new PeerPort(node, limited, agent.clock, agent.timers), migration);
     }
 
     private void open(ServerNetwork port, RuntimeConfig config, Metrics metrics) {

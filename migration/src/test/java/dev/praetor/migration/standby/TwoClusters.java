@@ -9,7 +9,6 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.cluster.Pools;
-import dev.praetor.model.feature.Features;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.AclTtls;
@@ -23,8 +22,8 @@ import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
-import dev.praetor.server.ServerRelease;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.members.ServerTags;
@@ -157,7 +156,9 @@ final class TwoClusters implements AutoCloseable {
                         links),
                 (machine, listener) -> LocalConsensus.start(
                         id(port), port == CONSUL ? raft(CONSUL) : raft, machine, listener, executor),
-                new ServerRelease(Features.SUPPORTED, List.of(), standby));
+                standby == null
+                        ? ServerExtensions.NONE
+                        : ServerExtensions.NONE.migrating(standby, null, List.of(standby)));
         nodes.put(port, node);
         ports.put(port, node.calls());
     }

@@ -19,6 +19,7 @@ import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallHandler;
+import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
@@ -133,7 +134,8 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
             LogObserver log,
             LeaderObserver tasks,
             @Nullable ServerLinks links,
-            FatalErrorHandler fatal) {
+            FatalErrorHandler fatal,
+            ServerExtensions extensions) {
         ServerTools tools = new ServerTools(
                 time.clock(),
                 time.timers(),
@@ -150,7 +152,8 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
         ServerNode started = ServerNode.start(
                 settings,
                 tools,
-                (machine, listener) -> LocalConsensus.start(id, cluster.consensus(), machine, listener, apply));
+                (machine, listener) -> LocalConsensus.start(id, cluster.consensus(), machine, listener, apply),
+                extensions);
         node = started;
         return started;
     }

@@ -4,6 +4,7 @@ import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.NotLeaderException;
@@ -32,7 +33,7 @@ public final class CheckedConsensus extends ForwardingConsensus {
             "Raft is overloaded: the writes that wait for conflicting writes exceed the limit of " + MAX_WAITING_BYTES
                     + " bytes";
 
-    private final QuotaConsensus raft;
+    private final StoreQuota quota;
     private final WriteScheduler scheduler;
 
     /** Proposes commands. */
@@ -41,10 +42,13 @@ public final class CheckedConsensus extends ForwardingConsensus {
         Reply<Submission> propose(Command command);
     }
 
-    /** @param executor starts the writes that had to wait */
-    public CheckedConsensus(QuotaConsensus raft, Executor executor) {
+    /**
+     * @param quota receives each command when its turn has come, and passes it on to {@code raft}
+     * @param executor starts the writes that had to wait
+     */
+    public CheckedConsensus(Consensus raft, StoreQuota quota, Executor executor) {
         super(raft);
-        this.raft = raft;
+        this.quota = quota;
         scheduler = new WriteScheduler(raft::snapshot, executor, MAX_WAITING_BYTES);
     }
 
@@ -55,7 +59,7 @@ public final class CheckedConsensus extends ForwardingConsensus {
                 command.request(),
                 null,
                 () -> Effects.of(command),
-                write -> run(write, () -> super.apply(command, expectedTerm), reply)));
+                write -> run(write, () -> quota.admit(command, expectedTerm, expectedTerm != ANY_TERM), reply)));
         return accepted ? reply : Reply.of(new Submission.NotAccepted(OVERLOADED));
     }
 
@@ -78,13 +82,14 @@ public final class CheckedConsensus extends ForwardingConsensus {
         return accepted ? reply : Reply.failed(new RpcException(OVERLOADED));
     }
 
-    /** In any other term, another leader may have changed the facts. */
+    /** Binds the proposals to the term of the check, because another leader may change the facts. */
     private Proposer inCurrentTerm() {
         Leadership checked = leadership();
         if (!checked.leading()) {
             throw new NotLeaderException("node is not the leader");
         }
-        return command -> raft.applyChecked(command, checked.term()).map(submission -> {
+        // The command names a term like a leader task's, but it is a client's and gets none of a task's exemptions.
+        return command -> quota.admit(command, checked.term(), false).map(submission -> {
             if (submission instanceof Submission.NotAccepted rejected
                     && leadership().term() != checked.term()) {
                 throw new NotLeaderException(rejected.reason());

@@ -1,17 +1,43 @@
 package dev.praetor.server.admission;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Submission;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.cluster.CapacityTag;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.model.txn.TxnCheckOp;
+import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.server.members.ServerMember;
+import dev.praetor.state.Staging;
+import dev.praetor.state.catalog.CatalogLimits;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.schema.Schema;
+import dev.praetor.state.table.TableVersion;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the smallest capacity among this server and the voters. Capacities travel in gossip, so a new leader knows them
- * at once, including those of failed voters. Thread-safe.
+ * Rejects a command before it enters the log if it would grow the state beyond the quota, counting the commands in
+ * flight. Measuring a command means trying it on a private copy of the state, so that happens only if a rough bound
+ * does not show that it fits.
+ *
+ * <p>The quota follows from the smallest capacity among this server and the voters, because each of them must hold the
+ * whole state. Capacities travel in gossip, so a new leader knows them at once, including those of failed voters.
+ *
+ * <p>A full store must not break the cluster, so a reserve of an eighth of the quota is open to health updates, leader
+ * tasks, sessions, locks and commands that will probably fail. Thread-safe.
  */
 public final class StoreQuota {
 
@@ -20,16 +46,37 @@ public final class StoreQuota {
     /** The default heaps of equal machines differ slightly, and a restore leaves an eighth of the heap free. */
     private static final int SIMILAR_DIVISOR = 32;
 
+    private static final int RESERVE_DIVISOR = 8;
+
+    /** Rough bounds may claim only this part of the free space, so that they do not crowd out writes that fit. */
+    private static final int ROUGH_DIVISOR = 8;
+
+    /** The characters of check output that are stored once the reserve is used up. */
+    private static final int SHORT_OUTPUT = 128;
+
+    /** The growth that a health update with short output is always allowed. */
+    private static final int SHORT_UPDATE_BYTES = 2_048;
+
+    /** The largest session or lock that may use the reserve. */
+    private static final int MAX_LOCK_BYTES = 4_096;
+
     private final Consensus raft;
+    private final Schema schema;
     private final Pool lan;
     private final String nodeName;
     private final Clock clock;
     private volatile @Nullable Smallest cached;
 
+    /** The growth of the commands in flight, in bytes. */
+    @GuardedBy("this")
+    private long inFlight;
+
     private record Smallest(long capacity, String server, long foundNanos) {}
 
-    public StoreQuota(Consensus raft, Pool lan, String nodeName, Clock clock) {
+    /** @param raft receives the commands that fit */
+    public StoreQuota(Consensus raft, Schema schema, Pool lan, String nodeName, Clock clock) {
         this.raft = raft;
+        this.schema = schema;
         this.lan = lan;
         this.nodeName = nodeName;
         this.clock = clock;
@@ -43,6 +90,129 @@ public final class StoreQuota {
             cached = smallest;
         }
         return new StoreUsage(raft.snapshot().heapBytes(), smallest.capacity(), smallest.server());
+    }
+
+    /**
+     * Proposes a command if it fits.
+     *
+     * @param byLeader whether a leader task sent the command, and not a client
+     */
+    Reply<Submission> admit(Command command, long expectedTerm, boolean byLeader) {
+        if (QuotaExemptions.covers(command, byLeader)) {
+            return raft.apply(command, expectedTerm);
+        }
+        StoreUsage usage = usage();
+        if (command.request() instanceof RestoreRequest step) {
+            return fits(step, usage) ? raft.apply(command, expectedTerm) : reject(usage, "the snapshot");
+        }
+        long bound = Growth.roughBound(command, raft.snapshot());
+        if (claim(bound, usage.quota(), ROUGH_DIVISOR)) {
+            return applyClaimed(command, expectedTerm, bound);
+        }
+        Growth growth = Growth.measure(schema, command, raft.snapshot());
+        if (growth.bytes() <= 0) {
+            return raft.apply(command, expectedTerm);
+        }
+        boolean usesReserve = byLeader
+                || growth.kind() != Growth.Kind.DATA
+                || (growth.bytes() <= MAX_LOCK_BYTES && QuotaExemptions.isLocking(command));
+        if (claim(growth.bytes(), usage.quota() + (usesReserve ? usage.quota() / RESERVE_DIVISOR : 0), 1)) {
+            return applyClaimed(command, expectedTerm, growth.bytes());
+        }
+        Command shortened = growth.kind() == Growth.Kind.HEALTH ? withShortOutput(command) : null;
+        return shortened == null ? reject(usage, "this write") : raft.apply(shortened, expectedTerm);
+    }
+
+    /**
+     * A restore builds the new state beside the old one. A small snapshot always fits, because it may be the way out of
+     * a full store.
+     */
+    private boolean fits(RestoreRequest step, StoreUsage usage) {
+        Staging staging = raft.snapshot().staging();
+        if (staging == null || !staging.id().equals(step.id()) || step.op().equals(RestoreRequest.ABORT)) {
+            return true;
+        }
+        // The restore itself watches only this server's free heap.
+        long room = votersRestoreAlike() ? Long.MAX_VALUE : usage.quota() + usage.quota() / 2 - usage.bytes();
+        // A snapshot of a full store includes what was written to the reserve.
+        long reserve = usage.quota() / RESERVE_DIVISOR;
+        return TableVersion.heapBytes(staging.tables()) <= Math.clamp(room, reserve, usage.quota() + reserve);
+    }
+
+    /** Reads the state under the lock, so that a command is always counted as in flight or as applied. */
+    private synchronized boolean claim(long bytes, long limit, int divisor) {
+        boolean fits = inFlight + bytes <= (limit - raft.snapshot().heapBytes()) / divisor;
+        if (fits) {
+            inFlight += bytes;
+        }
+        return fits;
+    }
+
+    private synchronized void release(long bytes) {
+        inFlight -= bytes;
+    }
+
+    private Reply<Submission> applyClaimed(Command command, long expectedTerm, long bytes) {
+        PendingReply<Submission> reply = new PendingReply<>();
+        Reply.done().then(_ -> raft.apply(command, expectedTerm)).whenDone(outcome -> {
+            release(bytes);
+            reply.complete(outcome);
+        });
+        return reply;
+    }
+
+    /**
+     * Truncates the check outputs, because a failing instance must leave service discovery even if its output does not
+     * fit. Returns null if the command is still too large.
+     */
+    private @Nullable Command withShortOutput(Command command) {
+        Record request = command.request();
+        int updates = 0;
+        if (request instanceof RegisterRequest register) {
+            List<HealthCheck> checks = CatalogLimits.requestChecks(register);
+            checks.replaceAll(StoreQuota::shorten);
+            request = RegisterRequestBuilder.from(register)
+                    .check(null)
+                    .checks(checks)
+                    .build();
+            updates = checks.size();
+        } else if (request instanceof TxnRequest transaction && transaction.ops() != null) {
+            List<TxnOp> operations =
+                    transaction.ops().stream().map(StoreQuota::shorten).toList();
+            request = new TxnRequest(transaction.datacenter(), operations, transaction.writeRequest());
+            updates = operations.size();
+        }
+        Command shortened = new Command(command.type(), request, command.feature(), command.stamp());
+        return Growth.measure(schema, shortened, raft.snapshot()).bytes() <= (long) updates * SHORT_UPDATE_BYTES
+                ? shortened
+                : null;
+    }
+
+    private static TxnOp shorten(TxnOp operation) {
+        TxnCheckOp write = operation.check();
+        return write == null
+                ? operation
+                : new TxnOp(
+                        operation.kv(),
+                        operation.node(),
+                        operation.service(),
+                        new TxnCheckOp(write.verb(), shorten(write.check())),
+                        operation.session());
+    }
+
+    private static HealthCheck shorten(HealthCheck check) {
+        String output = check.output();
+        if (output.codePointCount(0, output.length()) <= SHORT_OUTPUT) {
+            return check;
+        }
+        String start = output.substring(0, output.offsetByCodePoints(0, SHORT_OUTPUT));
+        return HealthCheckBuilder.from(check)
+                .output(start + "... (truncated: the state store is full)")
+                .build();
+    }
+
+    private static Reply<Submission> reject(StoreUsage usage, String subject) {
+        return Reply.of(new Submission.NotAccepted(ErrorCode.STORE_FULL, usage.error(subject)));
     }
 
     /**

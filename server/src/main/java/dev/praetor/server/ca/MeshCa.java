@@ -1,5 +1,6 @@
 package dev.praetor.server.ca;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.NotLeaderException;
@@ -22,7 +23,6 @@ import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.connect.CaTables;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,18 +34,15 @@ import org.jspecify.annotations.Nullable;
 public final class MeshCa implements LeaderTask {
 
     private final CaTools tools;
-    private volatile @Nullable Router router;
+    private final Router router;
 
-    /** Guarded by this. */
+    @GuardedBy("this")
     private @Nullable CaManager manager;
 
-    public MeshCa(CaTools tools) {
+    /** @param router reaches the leader */
+    public MeshCa(CaTools tools, Router router) {
         this.tools = tools;
-    }
-
-    /** Sets the router that reaches the leader. Called once, before any request is served. */
-    public void attach(Router serverRouter) {
-        router = serverRouter;
+        this.router = router;
     }
 
     /** Throws {@link RpcException} if {@code connect.enabled} is false. */
@@ -65,9 +62,7 @@ public final class MeshCa implements LeaderTask {
     public Reply<IndexedCARoots> roots() {
         DCSpecificRequest request = new DCSpecificRequest(
                 tools.settings().datacenter(), null, QuerySourceCodec.ZERO, "", QueryOptionsCodec.ZERO);
-        return Objects.requireNonNull(router)
-                .call(ConnectCaMethods.ROOTS, request, Caller.SELF)
-                .map(RpcResponse::value);
+        return router.call(ConnectCaMethods.ROOTS, request, Caller.SELF).map(RpcResponse::value);
     }
 
     /** Initializes the CA on the leader. */

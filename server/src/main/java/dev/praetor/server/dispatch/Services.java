@@ -4,18 +4,14 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** The RPC methods that a server implements, by name. Immutable once built. */
+/** The RPC methods that a server implements, by name. Modules add them while the server starts. Thread-safe. */
 public final class Services {
 
-    private final Map<String, Registered<?, ?>> methods;
-
-    private Services(Map<String, Registered<?, ?>> methods) {
-        this.methods = Map.copyOf(methods);
-    }
+    private final Map<String, Registered<?, ?>> methods = new ConcurrentHashMap<>();
 
     /** A method and its implementation. */
     public record Registered<Q, R>(Method<Q, R> method, ServiceMethod<Q, R> service) {}
@@ -46,63 +42,47 @@ public final class Services {
                 ErrorCode.UNKNOWN_METHOD, (known ? "rpc: can't find method " : "rpc: can't find service ") + name);
     }
 
-    public static Builder builder() {
-        return new Builder();
+    /** Adds a method. Its required permissions are enforced before each call to the implementation. */
+    public <Q, R> Services add(Method<Q, R> method, ServiceMethod<Q, R> service) {
+        return add(method, () -> {}, service);
     }
 
-    /** Collects the methods of a server. Owned by the thread that wires it. */
-    public static final class Builder {
-
-        private final Map<String, Registered<?, ?>> methods = new HashMap<>();
-
-        private Builder() {}
-
-        /** Adds a method. Its required permissions are enforced before each call to the implementation. */
-        public <Q, R> Builder add(Method<Q, R> method, ServiceMethod<Q, R> service) {
-            return add(method, () -> {}, service);
+    /**
+     * Adds a method that is not always available.
+     *
+     * @param precondition runs before the permission check; throws {@link RpcException} if the method is
+     *     unavailable
+     */
+    public <Q, R> Services add(Method<Q, R> method, Runnable precondition, ServiceMethod<Q, R> service) {
+        ServiceMethod<Q, R> enforcing = (request, permissions) -> {
+            precondition.run();
+            permissions.enforce(method.permissions(), request);
+            return service.call(request, permissions);
+        };
+        if (methods.put(method.name(), new Registered<>(method, enforcing)) != null) {
+            throw new IllegalArgumentException("method registered twice: " + method.name());
         }
+        return this;
+    }
 
-        /**
-         * Adds a method that is not always available.
-         *
-         * @param precondition runs before the permission check; throws {@link RpcException} if the method is
-         *     unavailable
-         */
-        public <Q, R> Builder add(Method<Q, R> method, Runnable precondition, ServiceMethod<Q, R> service) {
-            ServiceMethod<Q, R> enforcing = (request, permissions) -> {
-                precondition.run();
-                permissions.enforce(method.permissions(), request);
-                return service.call(request, permissions);
-            };
-            if (methods.put(method.name(), new Registered<>(method, enforcing)) != null) {
-                throw new IllegalArgumentException("method registered twice: " + method.name());
-            }
-            return this;
-        }
-
-        /**
-         * Checks that the methods added so far are exactly those in {@link AllMethods}.
-         *
-         * @throws IllegalStateException if they differ
-         */
-        public void requireDeclaredMethods() {
-            for (String name : methods.keySet()) {
-                if (AllMethods.find(name) == null) {
-                    throw new IllegalStateException("the class that declares " + name + " is missing from AllMethods");
-                }
-            }
-            List<String> missing = AllMethods.list().stream()
-                    .map(Method::name)
-                    .filter(name -> !methods.containsKey(name))
-                    .sorted()
-                    .toList();
-            if (!missing.isEmpty()) {
-                throw new IllegalStateException("declared methods have no implementation: " + missing);
+    /**
+     * Checks that the methods added so far are exactly those in {@link AllMethods}.
+     *
+     * @throws IllegalStateException if they differ
+     */
+    public void requireDeclaredMethods() {
+        for (String name : methods.keySet()) {
+            if (AllMethods.find(name) == null) {
+                throw new IllegalStateException("the class that declares " + name + " is missing from AllMethods");
             }
         }
-
-        public Services build() {
-            return new Services(methods);
+        List<String> missing = AllMethods.list().stream()
+                .map(Method::name)
+                .filter(name -> !methods.containsKey(name))
+                .sorted()
+                .toList();
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException("declared methods have no implementation: " + missing);
         }
     }
 }

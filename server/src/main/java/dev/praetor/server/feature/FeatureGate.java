@@ -1,10 +1,12 @@
 package dev.praetor.server.feature;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.reply.SerialOperations;
 import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.NotLeaderException;
@@ -39,8 +41,10 @@ import org.slf4j.LoggerFactory;
  *   <li>The record is proposed in the term in which the survey started, so no other leader can have added a server.
  *   <li>A leader has applied all earlier entries before it admits a server, so it sees the records of other leaders.
  * </ul>
+ *
+ * <p>A command that waits for the first use of its feature can be overtaken by later commands.
  */
-public final class FeatureGate {
+public final class FeatureGate extends ForwardingConsensus {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
@@ -59,7 +63,7 @@ public final class FeatureGate {
     /**
      * @param self this server's node ID
      * @param supported the gated features that this server supports
-     * @param raft the Raft node; all other code must use {@link #consensus} instead
+     * @param raft the Raft node; all other code must propose commands and add servers through this gate
      * @param nodeNames resolves node IDs to names for messages
      * @param executor runs one task at a time
      */
@@ -71,6 +75,7 @@ public final class FeatureGate {
             UnaryOperator<String> nodeNames,
             Clock clock,
             Executor executor) {
+        super(raft);
         this.self = self;
         this.supported = supported.stream().map(Feature::name).collect(Collectors.toUnmodifiableSet());
         this.raft = raft;
@@ -81,9 +86,22 @@ public final class FeatureGate {
         this.exclusive = new SerialOperations(executor);
     }
 
-    /** Returns a view of the Raft node whose proposals and new members pass through this gate. */
-    public Consensus consensus() {
-        return new GatedConsensus(raft, this);
+    @Override
+    public Reply<Submission> apply(Command command, long expectedTerm) {
+        Feature feature = isOpen(command.feature()) ? command.type().feature() : command.feature();
+        if (isOpen(feature)) {
+            return raft.apply(command, expectedTerm);
+        }
+        // As with any proposal, canceling the reply does not withdraw the command.
+        PendingReply<Submission> reply = new PendingReply<>();
+        open(feature, expectedTerm).whenDone(outcome -> {
+            if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
+                reply.succeed(new Submission.NotAccepted(ErrorCode.of(cause), String.valueOf(cause.getMessage())));
+            } else {
+                Reply.done().then(_ -> apply(command, expectedTerm)).whenDone(reply::complete);
+            }
+        });
+        return reply;
     }
 
     /** Returns this server's own features. */
@@ -149,7 +167,7 @@ public final class FeatureGate {
     }
 
     /** Returns whether a feature needs no further checks. Once true, this stays true. */
-    boolean isOpen(Feature feature) {
+    public boolean isOpen(Feature feature) {
         return !feature.isGated() || UsedFeatures.contains(raft.snapshot(), feature);
     }
 
@@ -158,13 +176,14 @@ public final class FeatureGate {
      *
      * @param expectedTerm as for {@link Consensus#apply}
      */
-    Reply<Void> open(Feature feature, long expectedTerm) {
+    private Reply<Void> open(Feature feature, long expectedTerm) {
         // Concurrent writes share this first survey, so those that are rejected do not queue up for a survey each.
         return confirm(feature).then(_ -> exclusive.submit(() -> confirmAndRecord(feature, expectedTerm)));
     }
 
     /** Adds or promotes a server, or fails with {@link MissingFeaturesException}. */
-    Reply<Void> admit(Member member) {
+    @Override
+    public Reply<Void> addMember(Member member) {
         return exclusive.submit(() -> {
             if (!raft.leadership().leading()) {
                 return notLeader();

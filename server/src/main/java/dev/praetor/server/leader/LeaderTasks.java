@@ -89,8 +89,8 @@ public final class LeaderTasks {
         executor.execute(() -> onLeadershipChange(leadership));
     }
 
-    /** Called when the whole state is replaced. */
-    void stateReplaced() {
+    /** Called when a restore replaces the state, to which the sessions and members that the tasks track belong. */
+    public void stateReplaced() {
         executor.execute(() -> {
             if (leading) {
                 running().forEach(task -> task.restored(term));

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A leader task that compares the state with a goal at an interval, and proposes one command at a time to reach it. It
- * has no timer until it is given a planner. State is owned by the leader's executor.
+ * A leader task that compares the state with a goal at an interval, and proposes one command at a time to reach it.
+ * State is owned by the leader's executor.
  */
 public final class PollingTask implements LeaderTask {
 
@@ -29,30 +29,22 @@ public final class PollingTask implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
     private final Consensus consensus;
-    private final Executor executor;
     private final TaskSchedule schedule;
     private final Duration interval;
     private final String failure;
-    private @Nullable Planner planner;
+    private final Planner planner;
     private boolean leading;
     private long term;
     private String lastError = "";
 
     /** @param failure the log message for a command that fails */
-    public PollingTask(Consensus consensus, Timers timers, Executor executor, Duration interval, String failure) {
+    public PollingTask(
+            Consensus consensus, Timers timers, Executor executor, Duration interval, Planner planner, String failure) {
         this.consensus = consensus;
-        this.executor = executor;
         this.schedule = new TaskSchedule(timers, executor);
         this.interval = interval;
+        this.planner = planner;
         this.failure = failure;
-    }
-
-    /** Call at most once. Thread-safe. */
-    public void enable(Planner given) {
-        executor.execute(() -> {
-            planner = given;
-            poll();
-        });
     }
 
     @Override
@@ -69,7 +61,7 @@ public final class PollingTask implements LeaderTask {
     }
 
     private void poll() {
-        if (!leading || planner == null) {
+        if (!leading) {
             return;
         }
         Command command = planner.next(consensus.snapshot());

@@ -5,18 +5,18 @@ import dev.praetor.consensus.CommitListener;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * Passes commits to listeners on the apply thread, in the order in which they were added. A listener that throws does
- * not affect the others. Listeners must be added before Raft starts.
+ * not affect the others. Only a listener that is added before Raft starts sees all entries replayed from disk.
  */
 public final class CommitListeners implements CommitListener {
 
-    private final List<Named> listeners = new ArrayList<>();
+    private final List<Named> listeners = new CopyOnWriteArrayList<>();
 
     private record Named(String name, CommitListener listener) {}
 

@@ -34,7 +34,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +50,7 @@ public final class PeeringLeader implements LeaderTask {
 
     private final ServerContext context;
     private final Executor executor;
-    private final Supplier<PeerStreams.@Nullable Factory> factory;
+    private final PeerStreams.@Nullable Factory factory;
     private final SerialOperations maintenance;
 
     /** Written under this object's lock. */
@@ -65,8 +64,8 @@ public final class PeeringLeader implements LeaderTask {
 
     private Timers.@Nullable Timeout timer;
 
-    /** @param factory supplies null while peering is disabled */
-    public PeeringLeader(ServerContext context, Executor executor, Supplier<PeerStreams.@Nullable Factory> factory) {
+    /** @param factory null if peering is disabled */
+    public PeeringLeader(ServerContext context, Executor executor, PeerStreams.@Nullable Factory factory) {
         this.context = context;
         this.executor = executor;
         this.factory = factory;
@@ -88,14 +87,13 @@ public final class PeeringLeader implements LeaderTask {
         if (!leadership.leading()) {
             throw new NotLeaderException("node is not the leader");
         }
-        PeerStreams.Factory source = factory.get();
-        if (source == null) {
+        if (factory == null) {
             throw new RpcException(ErrorCode.PEERING_DISABLED, PeeringErrors.DISABLED);
         }
         PeerStreams running = streams;
         if (running == null || streamsTerm != leadership.term()) {
             closeStreams();
-            running = source.create(context, executor, leadership.term());
+            running = factory.create(context, executor, leadership.term());
             streamsTerm = leadership.term();
             streams = running;
             // The first pass must follow the assignment, or it could miss a commit.
@@ -125,7 +123,7 @@ public final class PeeringLeader implements LeaderTask {
     }
 
     /** Checks soon whether there is work to do. */
-    public void wake() {
+    private void wake() {
         executor.execute(this::check);
     }
 
@@ -154,7 +152,7 @@ public final class PeeringLeader implements LeaderTask {
         StateSnapshot state = context.consensus().snapshot();
         boolean restored = PeeringTables.hasRestoredRecords(state);
         if (term == 0
-                || factory.get() == null
+                || factory == null
                 || (!restored && PeeringTables.all(state).isEmpty())) {
             return;
         }

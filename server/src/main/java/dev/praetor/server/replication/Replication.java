@@ -36,8 +36,8 @@ public final class Replication {
     private volatile @Nullable SecondaryTokenResolver secondaryResolver;
 
     /**
-     * The primary is unreachable until {@link #router} is called.
-     *
+     * @param router routes a request to the datacenter that it names
+     * @param others supplies the names of all other known datacenters
      * @param executor the leader's executor, which runs one task at a time
      * @param metrics receives replication metrics
      */
@@ -45,12 +45,14 @@ public final class Replication {
             PrimarySettings settings,
             AclSettings acl,
             Consensus consensus,
+            Router router,
+            Supplier<List<String>> others,
             Clock clock,
             Timers timers,
             Executor executor,
             LeaderObserver metrics) {
         this.acl = acl;
-        this.primary = new RoutedPrimary(settings.name());
+        this.primary = new RoutedPrimary(settings.name(), router, others);
         this.tools = new ReplicationTools(settings, primary, consensus, clock, timers, executor, metrics);
         this.status = new AclReplicationTracker(settings, clock);
     }
@@ -83,18 +85,7 @@ public final class Replication {
         }
         tasks.accept(
                 "federation_state_sync",
-                executor -> new FederationStateSync(tools.withExecutor(executor), primary::others));
-    }
-
-    /**
-     * Returns the router for requests from clients and other servers.
-     *
-     * @param next routes a request to the datacenter it names
-     * @param others supplies the names of all other known datacenters
-     */
-    public Router router(Router next, Supplier<List<String>> others) {
-        primary.attach(next, others);
-        return new PrimaryRouter(next, tools.settings(), acl.enabled());
+                executor -> new FederationStateSync(tools.withExecutor(executor), primary.others()));
     }
 
     /**
@@ -115,7 +106,7 @@ public final class Replication {
                 local,
                 new RemoteTokenResolver(
                         new RemoteSettings(acl.allowByDefault(), acl.downPolicy(), settings.ttls()),
-                        new AclCalls(primary, settings.localDatacenter(), settings.name(), executor),
+                        new AclCalls(primary.router(), settings.localDatacenter(), settings.name(), executor),
                         () -> replicatedPolicies(consensus.snapshot()),
                         RemoteObserver.NONE,
                         tools.clock()),

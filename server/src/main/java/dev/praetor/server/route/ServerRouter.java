@@ -23,54 +23,30 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's router. Sends each RPC to the local services, the leader or another datacenter, as {@link Placement}
- * decides. Thread-safe.
+ * The last step of a server's request chain. Sends each RPC to the local services, the leader or another datacenter, as
+ * {@link Placement} decides. Thread-safe.
+ *
+ * @param services this server's services
+ * @param leader forwards to a remote leader; {@code null} for a standalone server
+ * @param datacenters forwards to other datacenters
+ * @param times the timeouts for RPCs to the leader
+ * @param guard invokes the services with the caller's permissions
  */
-public final class ServerRouter implements Router {
+public record ServerRouter(
+        Services services,
+        Placement placement,
+        @Nullable ServerClient leader,
+        ForwardedReads reads,
+        DatacenterCalls datacenters,
+        CallTimes times,
+        GuardedCalls guard,
+        AppliedIndex applied,
+        PhaseGate phase,
+        CallObserver observer)
+        implements Router {
 
     /** How long a former leader has to pass on a heartbeat that it received. */
     private static final Duration HEARTBEAT_GRACE = Duration.ofSeconds(1);
-
-    private final Services services;
-    private final Placement placement;
-    private final @Nullable ServerClient leader;
-    private final ForwardedReads reads;
-    private final DatacenterCalls datacenters;
-    private final CallTimes times;
-    private final GuardedCalls guard;
-    private final AppliedIndex applied;
-    private final PhaseGate phase;
-    private final Supplier<CallObserver> observer;
-
-    /**
-     * @param services this server's services
-     * @param leader forwards to a remote leader; {@code null} for a standalone server
-     * @param datacenters forwards to other datacenters
-     * @param times the timeouts for RPCs to the leader
-     * @param guard invokes the services with the caller's permissions
-     */
-    public ServerRouter(
-            Services services,
-            Placement placement,
-            @Nullable ServerClient leader,
-            ForwardedReads reads,
-            DatacenterCalls datacenters,
-            CallTimes times,
-            GuardedCalls guard,
-            AppliedIndex applied,
-            PhaseGate phase,
-            Supplier<CallObserver> observer) {
-        this.services = services;
-        this.placement = placement;
-        this.leader = leader;
-        this.reads = reads;
-        this.datacenters = datacenters;
-        this.times = times;
-        this.guard = guard;
-        this.applied = applied;
-        this.phase = phase;
-        this.observer = observer;
-    }
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
@@ -95,7 +71,7 @@ public final class ServerRouter implements Router {
                 return applied.await(minIndex.index()).then(_ -> call(method, request, caller));
             }
             Reply<RpcResponse<R>> reply =
-                    observer.get().serve(method, request, () -> callLocally(service, method.routing(), request));
+                    observer.serve(method, request, () -> callLocally(service, method.routing(), request));
             return IndexEnvelope.isRequestedBy(request) ? reply.map(this::withWriteIndex) : reply;
         };
         ServerClient leaderClient = leader;
@@ -105,14 +81,12 @@ public final class ServerRouter implements Router {
                 local,
                 leaderClient == null ? local : () -> callLeader(leaderClient, method, request, caller),
                 datacenter -> {
-                    observer.get().leftDatacenter();
+                    observer.leftDatacenter();
                     return datacenters.call(datacenter, method, request, caller);
                 });
     }
 
-    /**
-     * If the endpoint reports no index, for example because it skipped the write, the latest one includes its effect.
-     */
+    /** An endpoint that skipped its write reports no index. The latest applied index then covers the write. */
     private <R> RpcResponse<R> withWriteIndex(RpcResponse<R> response) {
         return response.writeIndex() != 0 ? response : RpcResponse.written(response.value(), applied.get());
     }
@@ -140,8 +114,9 @@ public final class ServerRouter implements Router {
     }
 
     /**
-     * A client sends its next heartbeat only after a response, so a frozen leader must not hold one for longer than its
-     * TTL. It is not sent again, because the former leader's copy could then overwrite a later, acknowledged status.
+     * Fails a forwarded heartbeat shortly after a leader change. A client sends its next heartbeat only after a
+     * response, so waiting for a frozen leader would let the check's TTL expire. The heartbeat is not sent to the new
+     * leader, because the former leader may still pass on its copy, which would overwrite a later status.
      */
     private <T> Reply<T> abandonHeartbeat() {
         return placement

@@ -1,5 +1,7 @@
 package dev.praetor.server.settings;
 
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.PrimaryForwarding;
 import dev.praetor.protocol.auth.AclTtls;
 import java.util.function.Supplier;
 
@@ -29,6 +31,17 @@ public record PrimarySettings(
     /** Returns whether this datacenter stores tokens, both global and local. */
     public boolean hasTokens() {
         return isPrimary() || replicatesTokens && !token.get().isEmpty();
+    }
+
+    /** Addresses a request to the primary datacenter if only the primary can handle it. */
+    public <Q> Q redirect(Method<Q, ?> method, Q request, boolean aclsEnabled) {
+        PrimaryForwarding<Q> forwarding = method.routing().primary();
+        if (forwarding == null
+                || isPrimary() && !forwarding.appliesInPrimary()
+                || !forwarding.condition().matches(request, aclsEnabled, hasTokens())) {
+            return request;
+        }
+        return forwarding.withDatacenter().apply(request, name);
     }
 
     /** Omits the secret. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.gossip.cluster.CapacityTag;
 import dev.praetor.server.FakeGossip;
+import dev.praetor.state.machine.StateMachine;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +20,11 @@ class StoreQuotaTest {
             gossip.alive(FakeGossip.server("server-1", "1", 8301, tags(share)));
             gossip.alive(FakeGossip.server("server-2", "2", 8302, tags(1)));
             StoreQuota quota = new StoreQuota(
-                    cluster.leader.node.consensus(), gossip.pools("server-0").lan(), "server-0", cluster.leader.clock);
+                    cluster.leader.node.consensus(),
+                    new StateMachine().schema(),
+                    gossip.pools("server-0").lan(),
+                    "server-0",
+                    cluster.leader.clock);
 
             assertThat(quota.votersRestoreAlike()).isEqualTo(alike);
         }

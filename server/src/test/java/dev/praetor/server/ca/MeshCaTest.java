@@ -252,7 +252,7 @@ class MeshCaTest {
     @Test
     void followsTheAgentConfigurationUntilThereIsARoot() {
         for (String ttl : List.of("1s", "5h", "6h")) {
-            MeshCa restarted = new MeshCa(tools(Map.of("LeafCertTTL", ttl)));
+            MeshCa restarted = new MeshCa(tools(Map.of("LeafCertTTL", ttl)), server.node.router());
             restarted.initialize().whenDone(_ -> {});
             restarted.stop();
         }

@@ -45,14 +45,16 @@ class SecondaryCaTest {
     private final CaClient primaryCa = new CaClient(primary);
     private final List<String> requests = new ArrayList<>();
     private boolean primaryIsUp = true;
-    private final MeshCa ca = new MeshCa(new CaTools(
-            settings(),
-            secondary.node.consensus(),
-            this::callPrimary,
-            secondary.clock,
-            new ExpiryClock(secondary.clock),
-            secondary.timers,
-            Runnable::run));
+    private final MeshCa ca = new MeshCa(
+            new CaTools(
+                    settings(),
+                    secondary.node.consensus(),
+                    this::callPrimary,
+                    secondary.clock,
+                    new ExpiryClock(secondary.clock),
+                    secondary.timers,
+                    Runnable::run),
+            secondary.node.router());
 
     private static ServerSettings settings() {
         ServerSettings base = TestServer.settings();

@@ -30,9 +30,8 @@ import org.junit.jupiter.api.Test;
 /** Covers wire-rpc.md section 3. */
 class ServicesTest {
 
-    private final Services services = Services.builder()
-            .add(StatusMethods.LEADER, (request, caller) -> Reply.of(new RpcResponse<>("", Encodings.NONE)))
-            .build();
+    private final Services services = new Services()
+            .add(StatusMethods.LEADER, (request, caller) -> Reply.of(new RpcResponse<>("", Encodings.NONE)));
 
     @Test
     void findsAMethodByItsName() {
@@ -49,8 +48,8 @@ class ServicesTest {
 
     @Test
     void reportsDeclaredMethodsWithoutAnImplementation() {
-        Services.Builder builder = Services.builder().add(StatusMethods.PING, (_, _) -> unreachable());
-        assertThatThrownBy(builder::requireDeclaredMethods)
+        Services partial = new Services().add(StatusMethods.PING, (_, _) -> unreachable());
+        assertThatThrownBy(partial::requireDeclaredMethods)
                 .hasMessageContaining("KVS.Apply")
                 .hasMessageNotContaining("Status.Ping");
     }
@@ -58,7 +57,7 @@ class ServicesTest {
     @Test
     void rejectsAMethodThatRateLimitsAndMetricsWouldMiss() {
         Method<Nothing, Nothing> unlisted = openMethod(PermissionRules.none());
-        assertThatThrownBy(Services.builder().add(unlisted, (_, _) -> unreachable())::requireDeclaredMethods)
+        assertThatThrownBy(new Services().add(unlisted, (_, _) -> unreachable())::requireDeclaredMethods)
                 .hasMessage("the class that declares Test.Open is missing from AllMethods");
     }
 
@@ -76,9 +75,8 @@ class ServicesTest {
                 throw new RpcException("unavailable");
             }
         };
-        ServiceMethod<DCSpecificRequest, ?> service = Services.builder()
+        ServiceMethod<DCSpecificRequest, ?> service = new Services()
                 .add(OperatorMethods.SERVER_HEALTH, precondition, (_, _) -> unreachable())
-                .build()
                 .find(OperatorMethods.SERVER_HEALTH)
                 .service();
         Permissions none = new Permissions(Authorizer.nothing(), "");

@@ -64,7 +64,7 @@ class FeatureGateTest {
         }
         reported.put("d", Set.of());
         timers.advance(ELECTION);
-        leader = gates.get("a").consensus();
+        leader = gates.get("a");
     }
 
     private Reply<Set<String>> fetch(String id) {
@@ -107,8 +107,8 @@ class FeatureGateTest {
 
     private void assertUnused() {
         gates.values().forEach(gate -> {
-            assertThat(UsedFeatures.names(gate.consensus().snapshot())).isEmpty();
-            assertThat(Widgets.count(gate.consensus().snapshot())).isZero();
+            assertThat(UsedFeatures.names(gate.snapshot())).isEmpty();
+            assertThat(Widgets.count(gate.snapshot())).isZero();
         });
     }
 
@@ -129,7 +129,7 @@ class FeatureGateTest {
         assertThat(writes)
                 .map(write -> ((Submission.Applied) ((Outcome.Success<Submission>) write.getFirst()).value()).index())
                 .containsExactly(before + 2, before + 3, before + 4);
-        assertThat(UsedFeatures.names(gates.get("c").consensus().snapshot())).containsExactly("widgets");
+        assertThat(UsedFeatures.names(gates.get("c").snapshot())).containsExactly("widgets");
         int sent = requests;
         assertThat(error(write("4"))).isEmpty();
         assertThat(requests).isEqualTo(sent);
@@ -198,7 +198,7 @@ class FeatureGateTest {
         var write = write("k");
         deliverRound();
         leader.transferLeadership("b");
-        Consensus interim = gates.get("b").consensus();
+        Consensus interim = gates.get("b");
         assertThat(outcome(interim.addMember(JOINING))).containsExactly(Outcome.done());
         interim.transferLeadership("a");
         assertThat(leader.leadership().leading()).isTrue();

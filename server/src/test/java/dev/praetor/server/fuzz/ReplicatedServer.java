@@ -16,6 +16,7 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.protocol.settings.HistorySettings;
+import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.leader.LeaderObserver;
@@ -97,10 +98,15 @@ final class ReplicatedServer implements AutoCloseable {
                 LogObserver.NONE,
                 LeaderObserver.NONE,
                 null);
-        leader = ServerNode.start(settings, tools, (machine, listener) -> {
-            follower.restore(machine.snapshot());
-            return LocalConsensus.start(settings.nodeId(), cluster, machine, recording(machine, listener), executor);
-        });
+        leader = ServerNode.start(
+                settings,
+                tools,
+                (machine, listener) -> {
+                    follower.restore(machine.snapshot());
+                    return LocalConsensus.start(
+                            settings.nodeId(), cluster, machine, recording(machine, listener), executor);
+                },
+                ServerExtensions.NONE);
         leader.agentless().configure(TestServer.agentApi(100));
         advance(Duration.ZERO);
     }

@@ -37,9 +37,7 @@ class RpcCallsTest {
 
     private byte[] call() {
         RpcCalls calls = new RpcCalls(
-                Services.builder()
-                        .add(CatalogMethods.LIST_SERVICES, (request, caller) -> response())
-                        .build(),
+                new Services().add(CatalogMethods.LIST_SERVICES, (request, caller) -> response()),
                 new Router() {
                     @Override
                     @SuppressWarnings("unchecked") // the test calls only one method

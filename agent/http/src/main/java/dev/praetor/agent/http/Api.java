@@ -1,8 +1,15 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.agent.cache.AgentCache;
-import dev.praetor.agent.wan.TranslatingRouter;
+import dev.praetor.agent.wan.WanAddresses;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.query.PreparedQueryExecuteResponse;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import java.util.function.Supplier;
 
 /**
@@ -23,20 +30,47 @@ public record Api(
         String nodeName,
         Supplier<String> defaultToken) {
 
-    /** Returns the RPC router, which translates addresses in results from other datacenters to WAN addresses. */
+    /** Returns the RPC router, which applies {@code translate_wan_addrs} to results from other datacenters. */
     @Override
     public Router router() {
-        return translating();
+        return this::callTranslating;
     }
 
-    /** Like {@link #router}, but the returned type can also translate cached results. */
-    TranslatingRouter translating() {
-        return new TranslatingRouter(router, datacenter, () -> settings().translateWanAddresses());
-    }
-
-    /** Like {@link #router}, for methods that Consul lacks. */
+    /** Like {@link #router}, for methods that Consul lacks. Reports a 501 if the servers do not have the method. */
     public Router praetorRouter() {
-        return new PraetorRouter(router());
+        return this::callPraetor;
+    }
+
+    private <Q, R> Reply<RpcResponse<R>> callTranslating(Method<Q, R> method, Q request, Caller caller) {
+        Reply<RpcResponse<R>> reply = router.call(method, request, caller);
+        return settings().translateWanAddresses() ? reply.map(response -> translate(method, request, response)) : reply;
+    }
+
+    /** Translates a response, which may come from the agent cache. */
+    <Q, R> RpcResponse<R> translate(Method<Q, R> method, Q request, RpcResponse<R> response) {
+        // A prepared query may have failed over to another datacenter.
+        String from = response.value() instanceof PreparedQueryExecuteResponse found
+                ? found.datacenter()
+                : method.routing().datacenter().apply(request);
+        boolean isLocal = from.isEmpty() || from.equals(datacenter);
+        return isLocal || !settings().translateWanAddresses()
+                ? response
+                : new RpcResponse<>(WanAddresses.translate(response.value()), Encodings.NONE);
+    }
+
+    private <Q, R> Reply<RpcResponse<R>> callPraetor(Method<Q, R> method, Q request, Caller caller) {
+        return callTranslating(method, request, caller)
+                .otherwise(cause ->
+                        Reply.failed(ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD ? unsupported(method) : cause));
+    }
+
+    private static HttpError unsupported(Method<?, ?> method) {
+        return new HttpError(
+                501,
+                "The servers of this datacenter do not support " + method.name() + "; it requires Praetor servers"
+                        + (method.feature().isGated()
+                                ? " with the feature " + method.feature().name()
+                                : ""));
     }
 
     /** Returns the current settings. */

@@ -30,8 +30,8 @@ public final class CachedReads {
         }
         return api.cache()
                 .read(request, options)
-                .map(cached -> response.apply(api.translating()
-                                .translate(request.method(), request.request().apply(options), cached.response()))
+                .map(cached -> response.apply(api.translate(
+                                request.method(), request.request().apply(options), cached.response()))
                         .with(headers(cached)));
     }
 

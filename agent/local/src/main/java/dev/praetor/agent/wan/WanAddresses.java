@@ -33,7 +33,7 @@ public final class WanAddresses {
 
     /** Returns a translated response, or the same response if it has no addresses. */
     @SuppressWarnings("unchecked") // each branch preserves the response type
-    static <R> R translate(R response) {
+    public static <R> R translate(R response) {
         return (R)
                 switch (response) {
                     case IndexedCheckServiceNodes found ->

@@ -6,6 +6,7 @@ import dev.praetor.base.time.Time;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
@@ -51,5 +52,6 @@ public interface ClusterEnvironment {
             LogObserver log,
             LeaderObserver tasks,
             @Nullable ServerLinks links,
-            FatalErrorHandler fatal);
+            FatalErrorHandler fatal,
+            ServerExtensions extensions);
 }

@@ -6,6 +6,7 @@ import dev.praetor.base.time.Time;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
@@ -46,7 +47,8 @@ public enum Network implements ClusterEnvironment {
             LogObserver log,
             LeaderObserver tasks,
             @Nullable ServerLinks links,
-            FatalErrorHandler fatal) {
-        return ServerNode.start(settings, time.clock(), time.timers(), pools, log, tasks, links, fatal);
+            FatalErrorHandler fatal,
+            ServerExtensions extensions) {
+        return ServerNode.start(settings, time.clock(), time.timers(), pools, log, tasks, links, fatal, extensions);
     }
 }

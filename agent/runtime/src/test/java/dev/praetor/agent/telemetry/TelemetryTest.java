@@ -38,7 +38,6 @@ import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.route.CallObserver;
-import dev.praetor.server.route.ObservedRouter;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
@@ -48,6 +47,7 @@ import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The agent's counters and timers (metrics.md section 2). */
@@ -186,18 +186,15 @@ class TelemetryTest {
         @Override
         @SuppressWarnings("unchecked") // each test passes a response of the right type
         public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            return observer.serve(
-                    method,
-                    request,
-                    () -> response instanceof RuntimeException failure
-                            ? Reply.failed(failure)
-                            : Reply.of(new RpcResponse<>((R) response, null)));
+            Supplier<Reply<RpcResponse<R>>> endpoint = () -> response instanceof RuntimeException failure
+                    ? Reply.failed(failure)
+                    : Reply.of(new RpcResponse<>((R) response, null));
+            return observer.receive(method, request, () -> observer.serve(method, request, endpoint));
         }
     }
 
     private Router server(Object response) {
-        CallTelemetry calls = new CallTelemetry(metrics, "dc1", () -> true);
-        return new ObservedRouter(new FixedRouter(response, calls), () -> calls);
+        return new FixedRouter(response, new CallTelemetry(metrics, "dc1", () -> true));
     }
 
     private static void write(Router server) {

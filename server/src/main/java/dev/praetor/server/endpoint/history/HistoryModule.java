@@ -1,15 +1,12 @@
 package dev.praetor.server.endpoint.history;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.time.Clock;
-import dev.praetor.consensus.Consensus;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.journal.Journal;
 import dev.praetor.server.journal.JournalCopier;
 import dev.praetor.server.journal.JournalService;
-import dev.praetor.server.journal.StampingConsensus;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -22,7 +19,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** The history journal and its methods. */
 public final class HistoryModule implements ServerModule {
@@ -62,16 +58,6 @@ public final class HistoryModule implements ServerModule {
 
     public JournalService journalService() {
         return service;
-    }
-
-    /** Starts Raft and returns a view of it that stamps every proposal. If Raft does not start, closes the journal. */
-    public Consensus startStamping(Supplier<Consensus> raft, String nodeName, Clock clock) {
-        try {
-            return new StampingConsensus(raft.get(), nodeName, clock, journal());
-        } catch (RuntimeException failure) {
-            service.close();
-            throw failure;
-        }
     }
 
     @Override

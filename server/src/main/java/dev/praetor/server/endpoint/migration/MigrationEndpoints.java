@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Passes migration requests to the coordinator, which exists only if a migration is configured. Thread-safe. */
 public final class MigrationEndpoints implements ServerModule {
 
-    private volatile @Nullable MigrationControl control;
+    private final @Nullable MigrationControl control;
 
-    public void attach(MigrationControl coordinator) {
-        control = coordinator;
+    public MigrationEndpoints(@Nullable MigrationControl control) {
+        this.control = control;
     }
 
     @Override
@@ -38,8 +38,7 @@ public final class MigrationEndpoints implements ServerModule {
     }
 
     private MigrationStatus status() {
-        MigrationControl current = control;
-        return current == null ? new MigrationStatus("none", 0, List.of(), "", "") : current.status();
+        return control == null ? new MigrationStatus("none", 0, List.of(), "", "") : control.status();
     }
 
     private MigrationControl controlFor(MigrationRequest request) {
@@ -49,12 +48,11 @@ public final class MigrationEndpoints implements ServerModule {
                     MigrationStatus.CONFLICT + "MaxPause must be between 0 and " + MigrationRequest.LONGEST_PAUSE_MS
                             + " ms, but is " + request.maxPauseMs() + " ms");
         }
-        MigrationControl current = control;
-        if (current == null) {
+        if (control == null) {
             throw new RpcException(
                     ErrorCode.CONFLICT,
                     MigrationStatus.CONFLICT + "the leader was not started with migration { from_consul = true }");
         }
-        return current;
+        return control;
     }
 }

@@ -13,22 +13,17 @@ import dev.praetor.server.peering.PeeringLeader;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Cluster peering. Its streams run once the enclosing agent has attached a transport. Thread-safe. */
+/** Cluster peering. Thread-safe. */
 public final class PeeringModule implements ServerModule {
 
-    private volatile boolean enabled = true;
-    private volatile PeerStreams.@Nullable Factory transport;
+    private final boolean enabled;
+    private final PeerStreams.@Nullable Factory transport;
     private volatile @Nullable PeeringLeader leader;
 
-    /**
-     * Attaches the transport. Called once, after the server has started.
-     *
-     * @param isEnabled the setting {@code peering.enabled}
-     */
-    public void attach(boolean isEnabled, PeerStreams.Factory factory) {
-        enabled = isEnabled;
-        transport = isEnabled ? factory : null;
-        leader().wake();
+    /** @param transport null if the server has no agent, and so runs no streams */
+    public PeeringModule(boolean enabled, PeerStreams.@Nullable Factory transport) {
+        this.enabled = enabled;
+        this.transport = enabled ? transport : null;
     }
 
     public PeeringLeader leader() {
@@ -51,7 +46,7 @@ public final class PeeringModule implements ServerModule {
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
         PeeringLeader task =
-                registry.leaderTask("peering", executor -> new PeeringLeader(context, executor, () -> transport));
+                registry.leaderTask("peering", executor -> new PeeringLeader(context, executor, transport));
         leader = task;
         PeeringReads reads = new PeeringReads(context.watches(), task, context.datacenter());
         PeeringWrites writes = new PeeringWrites(context, task);

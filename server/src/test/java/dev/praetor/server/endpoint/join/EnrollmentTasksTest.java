@@ -6,16 +6,19 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBatchDeleteRequest;
+import dev.praetor.model.feature.Features;
 import dev.praetor.model.join.CaRotation;
 import dev.praetor.model.join.CaRotationCommand;
 import dev.praetor.model.join.CaRotationOptions;
 import dev.praetor.model.join.ClusterSeed;
 import dev.praetor.model.join.DnsPolicy;
 import dev.praetor.model.join.EnrolledNode;
+import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.join.RotationPlanner;
+import dev.praetor.server.module.ServerModule;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclStateModule;
 import dev.praetor.state.acl.AclTables;
@@ -39,20 +42,25 @@ class EnrollmentTasksTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final TestCluster cluster = new TestCluster(3);
-    private final TestServer first = cluster.start(0);
-    private final TestServer second = cluster.start(1);
-    private final TestServer third = cluster.start(2);
     private final EnrolledNode node =
             new EnrolledNode(TestServer.NODE, UUID.randomUUID().toString(), true, 9501, 0);
     private final AtomicReference<Duration> firstTtl = new AtomicReference<>(HOUR);
+    private TestServer first;
+    private TestServer third;
 
     @BeforeEach
     void init() {
         Instant now = Instant.ofEpochMilli(cluster.clock.wallMillis());
         ClusterSeed seed = new ClusterSeed(NodeCertificates.newAuthority("dc1", "consul", HOUR, now), node, "");
-        first.node.join().enable(new LocalEnrollment(seed, true, _ -> Objects.requireNonNull(firstTtl.get())));
-        second.node.join().enable(new LocalEnrollment(null, false, _ -> HOUR.multipliedBy(2)));
+        first = start(0, List.of(new LocalEnrollment(seed, true, _ -> Objects.requireNonNull(firstTtl.get()))));
+        start(1, List.of(new LocalEnrollment(null, false, _ -> HOUR.multipliedBy(2))));
+        third = start(2, List.of());
         settle();
+    }
+
+    private TestServer start(int number, List<ServerModule> modules) {
+        cluster.release = new ServerRelease(Features.SUPPORTED, modules);
+        return cluster.start(number);
     }
 
     @AfterEach

@@ -4,10 +4,10 @@ import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.DatacenterRead;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
-import dev.praetor.agent.http.PraetorRouter;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.protocol.FeatureMethods;
 import java.util.List;
@@ -25,8 +25,9 @@ final class ListFeatures implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         return read.handle(request)
-                .otherwise(cause ->
-                        PraetorRouter.isUnknownMethod(cause) ? Reply.of(response(List.of())) : Reply.failed(cause));
+                .otherwise(cause -> ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD
+                        ? Reply.of(response(List.of()))
+                        : Reply.failed(cause));
     }
 
     private static Response response(List<String> names) {

@@ -7,11 +7,11 @@ import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
-import dev.praetor.agent.http.PraetorRouter;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.removal.RemoveReply;
 import dev.praetor.model.removal.RemoveReplyCodec;
 import dev.praetor.model.removal.RemoveRequest;
@@ -59,7 +59,9 @@ public final class RemoveEndpoint implements Handler {
                 .call(CatalogMethods.REMOVE, call, common.caller(request))
                 .map(response -> response(response.value()))
                 .otherwise(cause -> Reply.failed(
-                        PraetorRouter.isUnknownMethod(cause) ? new HttpError(501, UNKNOWN_TO_SERVERS) : cause));
+                        ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD
+                                ? new HttpError(501, UNKNOWN_TO_SERVERS)
+                                : cause));
     }
 
     private static Response response(RemoveReply reply) {

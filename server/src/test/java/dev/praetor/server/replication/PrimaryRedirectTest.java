@@ -33,23 +33,27 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Forwarding of requests from a secondary datacenter to the primary: semantics.md 11.12. */
-class PrimaryRouterTest {
+class PrimaryRedirectTest {
 
     /** Each request's target datacenter, and whether it included local tokens. */
     private final List<String> routed = new ArrayList<>();
 
-    private final Router next = new Router() {
-        @Override
-        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-            boolean local = request instanceof ACLTokenListRequest list && list.includeLocal();
-            routed.add(method.name() + " " + method.routing().datacenter().apply(request) + (local ? " local" : ""));
-            return Reply.failed(new RpcException("not this time"));
-        }
-    };
+    private Router router(PrimarySettings settings, boolean aclsEnabled) {
+        return new Router() {
+            @Override
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q original, Caller caller) {
+                Q request = settings.redirect(method, original, aclsEnabled);
+                boolean local = request instanceof ACLTokenListRequest list && list.includeLocal();
+                routed.add(
+                        method.name() + " " + method.routing().datacenter().apply(request) + (local ? " local" : ""));
+                return Reply.failed(new RpcException("not this time"));
+            }
+        };
+    }
 
     private List<String> routeAll(boolean replicatesTokens, String secret, boolean aclsEnabled) {
         PrimarySettings settings = new PrimarySettings("dc2", "dc1", replicatesTokens, () -> secret, AclTtls.DEFAULT);
-        return routeAll(new PrimaryRouter(next, settings, aclsEnabled));
+        return routeAll(router(settings, aclsEnabled));
     }
 
     private List<String> routeAll(Router router) {
@@ -94,7 +98,7 @@ class PrimaryRouterTest {
                 ConfigEntryRequest.UPSERT,
                 new ServiceConfigEntryBuilder().name("web").build(),
                 TestServer.NO_TOKEN);
-        call(new PrimaryRouter(next, PrimarySettings.forPrimary("dc1"), false), ConfigMethods.APPLY, request);
+        call(router(PrimarySettings.forPrimary("dc1"), false), ConfigMethods.APPLY, request);
         assertThat(routed).containsExactly("ConfigEntry.Apply dc1");
     }
 
@@ -142,7 +146,6 @@ class PrimaryRouterTest {
 
     @Test
     void primaryForwardsNothing() {
-        assertThat(routeAll(new PrimaryRouter(next, PrimarySettings.forPrimary("dc2"), true)))
-                .noneMatch(call -> call.contains("dc1"));
+        assertThat(routeAll(router(PrimarySettings.forPrimary("dc2"), true))).noneMatch(call -> call.contains("dc1"));
     }
 }

@@ -1,0 +1,46 @@
+package dev.praetor.server;
+
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.Features;
+import dev.praetor.server.endpoint.migration.MigrationControl;
+import dev.praetor.server.module.Relay;
+import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.peering.PeerStreams;
+import dev.praetor.server.route.CallObserver;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the enclosing agent, or a test, adds to a server. The server reads it while it starts, and does not keep it.
+ *
+ * @param features the gated features that the server supports; tests pass others to act as another release
+ * @param modules modules in addition to the built-in ones
+ * @param callObserver creates the observer that measures all RPCs
+ * @param peeringEnabled the setting {@code peering.enabled}
+ * @param peerStreams the transport for peering; null to run no streams
+ * @param relay null unless the server migrates from Consul
+ * @param migration serves the migration methods; null unless the server migrates from Consul
+ */
+public record ServerExtensions(
+        Set<Feature> features,
+        List<ServerModule> modules,
+        Function<Consensus, CallObserver> callObserver,
+        boolean peeringEnabled,
+        PeerStreams.@Nullable Factory peerStreams,
+        @Nullable Relay relay,
+        @Nullable MigrationControl migration) {
+
+    /** For a server without an agent. */
+    public static final ServerExtensions NONE =
+            new ServerExtensions(Features.SUPPORTED, List.of(), _ -> CallObserver.NONE, true, null, null, null);
+
+    /** Returns a copy for a server that migrates from Consul. The added modules must include the relay. */
+    public ServerExtensions migrating(Relay standby, @Nullable MigrationControl control, List<ServerModule> added) {
+        List<ServerModule> all = Stream.concat(modules.stream(), added.stream()).toList();
+        return new ServerExtensions(features, all, callObserver, peeringEnabled, peerStreams, standby, control);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.praetor.server;
+
+import dev.praetor.base.time.Clock;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.server.admission.CheckedConsensus;
+import dev.praetor.server.admission.StoreQuota;
+import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.feature.FeatureGate;
+import dev.praetor.server.feature.FeatureSource;
+import dev.praetor.server.feature.RpcFeatureSource;
+import dev.praetor.server.flap.FlapDamper;
+import dev.praetor.server.journal.Journal;
+import dev.praetor.server.journal.StampingConsensus;
+import dev.praetor.server.module.Relay;
+import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.phase.PhaseGate;
+import dev.praetor.server.settings.ServerSettings;
+import dev.praetor.state.schema.Schema;
+
+/**
+ * The layers that a command passes on its way into the Raft log. The design note of {@code dev.praetor.server.admission}
+ * explains why they exist.
+ *
+ * @param consensus the first layer, through which all endpoints and leader tasks propose
+ */
+record WriteChain(
+        CheckedConsensus consensus, StoreQuota quota, FlapDamper damper, PhaseGate phase, FeatureGate features) {
+
+    /**
+     * Puts the layers on top of a Raft node. A command passes them in this order:
+     *
+     * <ol>
+     *   <li>{@link CheckedConsensus} delays it while a conflicting write is in flight. It is first, so that a write's
+     *       precondition stays protected for as long as any later layer holds the command.
+     *   <li>{@link StoreQuota} rejects it if the state would grow too large. It follows the wait, so that it measures
+     *       the state that the command will meet, and a waiting write claims no space.
+     *   <li>{@link FlapDamper} rewrites the reports of flapping checks. It follows the quota, because it proposes the
+     *       commands that end a hold, and a full store must not leave a check critical.
+     *   <li>Only during a migration, the {@linkplain Relay#consensus relay's barrier} pauses writes and waits for those
+     *       in flight. It follows the damper, so that it stops the damper's commands too.
+     *   <li>{@link PhaseGate} rejects it while Consul serves the datacenter. It precedes the feature gate, so that a
+     *       rejected command does not record a first use, which would prevent a downgrade.
+     *   <li>{@link FeatureGate} delays it until every server supports its feature. It follows every layer that creates
+     *       commands, so that none can put a command into the log that an older server cannot apply.
+     *   <li>{@link StampingConsensus} adds the time and the author. It is last, so that the time follows these waits and
+     *       every entry has a stamp, including the feature gate's own.
+     * </ol>
+     */
+    static WriteChain over(
+            Consensus raft,
+            Schema schema,
+            Journal journal,
+            ServerSettings settings,
+            ServerTools tools,
+            ServerExtensions extensions) {
+        Relay relay = extensions.relay();
+        ServerLinks links = tools.links();
+        Clock clock = tools.clock();
+        Consensus stamping = new StampingConsensus(raft, settings.nodeName(), clock, journal);
+        FeatureGate features = new FeatureGate(
+                settings.nodeId(),
+                extensions.features(),
+                stamping,
+                links == null ? FeatureSource.NO_PEERS : new RpcFeatureSource(links.calls(), links.servers()::server),
+                new NodeNames(raft, tools.pools().lan(), settings),
+                clock,
+                tools.leaderExecutor());
+        PhaseGate phase = new PhaseGate(features, relay != null);
+        Consensus barrier = relay == null ? phase : relay.consensus(phase);
+        FlapDamper damper = new FlapDamper(barrier, schema, clock, tools.timers(), tools.watchExecutor());
+        StoreQuota quota = new StoreQuota(damper, schema, tools.pools().lan(), settings.nodeName(), clock);
+        CheckedConsensus checked = new CheckedConsensus(damper, quota, tools.watchExecutor());
+        return new WriteChain(checked, quota, damper, phase, features);
+    }
+}
