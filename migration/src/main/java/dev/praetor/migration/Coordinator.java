@@ -2,7 +2,7 @@ package dev.praetor.migration;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.NotLeaderException;
-import dev.praetor.migration.plan.Order;
+import dev.praetor.migration.plan.MoveRequest;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
@@ -68,7 +68,7 @@ public final class Coordinator implements ServerModule, MigrationControl {
     private Reply<MigrationStatus> submit(MigrationRequest request, boolean back) {
         long maxPauseMs = request.maxPauseMs() == 0 ? MigrationRequest.DEFAULT_MAX_PAUSE_MS : request.maxPauseMs();
         return driver().submit(
-                        new Order(back, maxPauseMs, request.dryRun(), request.force()),
+                        new MoveRequest(back, maxPauseMs, request.dryRun(), request.force()),
                         request.writeRequest().token());
     }
 

@@ -9,7 +9,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.migration.plan.Call;
 import dev.praetor.migration.plan.Migration;
-import dev.praetor.migration.plan.Order;
+import dev.praetor.migration.plan.MoveRequest;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.ConsulServerStatus;
 import dev.praetor.model.migration.MigrationStatus;
@@ -56,14 +56,14 @@ final class MigrationDriver {
     }
 
     /** Starts or joins an operation, which continues if the reply is canceled. */
-    synchronized Reply<MigrationStatus> submit(Order order, String token) {
+    synchronized Reply<MigrationStatus> submit(MoveRequest move, String token) {
         if (closed) {
             throw new NotLeaderException("node is not the leader");
         }
         if (!migration.isBusy()) {
             effects.useToken(token);
         }
-        if (!migration.submit(order, now())) {
+        if (!migration.submit(move, now())) {
             throw conflict(
                     "another operation is at the step " + migration.status().step() + "; wait for it to finish");
         }

@@ -1,5 +1,6 @@
 package dev.praetor.migration.plan;
 
+import dev.praetor.migration.raft.AppendEntries;
 import dev.praetor.migration.raft.RaftServer;
 import dev.praetor.model.migration.ConsulServerLog;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
  *
  * @param self Praetor's leader
  */
-record Context(RaftServer self, Agenda agenda, Ledger ledger, Heartbeats heartbeats, Progress progress) {
+record Context(RaftServer self, Scheduler scheduler, MigrationStore store, Heartbeats heartbeats, Progress progress) {
 
     private static final long CANDIDATE_TIMEOUT = 1_000;
 
@@ -20,11 +21,16 @@ record Context(RaftServer self, Agenda agenda, Ledger ledger, Heartbeats heartbe
     }
 
     Scope newScope() {
-        return new Scope(agenda);
+        return new Scope(scheduler);
     }
 
     long now() {
-        return agenda.now();
+        return scheduler.now();
+    }
+
+    /** Returns the message that appends a seal after the given entry. */
+    AppendEntries seal(long term, long lastIndex, long lastTerm) {
+        return AppendEntries.configuration(term, lastIndex, lastTerm, List.of(self));
     }
 
     /** Sends TimeoutNow to the first candidate that responds, unless that would depose a leader elected since. */
@@ -40,7 +46,7 @@ record Context(RaftServer self, Agenda agenda, Ledger ledger, Heartbeats heartbe
                 CANDIDATE_TIMEOUT,
                 effects -> effects.stats(candidate),
                 stats -> {
-                    if (stats.lastTerm() > ledger.record().term()) {
+                    if (stats.lastTerm() > store.record().term()) {
                         next.run();
                     } else {
                         scope.call(CANDIDATE_TIMEOUT, timeoutNow.asOperation(), _ -> next.run(), tryNext);
@@ -55,6 +61,6 @@ record Context(RaftServer self, Agenda agenda, Ledger ledger, Heartbeats heartbe
      * @param pausedAt empty if an earlier leader began the pause, which is then reported as 0
      */
     void endPause(String phase, OptionalLong pausedAt, Runnable next) {
-        ledger.commitPhase(phase, 0, () -> ledger.commitPhase(phase, now() - pausedAt.orElse(now()), next));
+        store.commitPhase(phase, 0, () -> store.commitPhase(phase, now() - pausedAt.orElse(now()), next));
     }
 }

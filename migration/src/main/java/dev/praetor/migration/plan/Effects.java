@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The operations that the state machine requests through a {@link Call}. It never invokes them itself. An operation that
- * fails or times out may still take effect, at any later time if it is a message to Consul. Operations that change
+ * The operations that the state machine requests through a {@link Call}. It never invokes them itself. An operation
+ * that fails or times out may still take effect, at any later time if it is a message to Consul. Operations that change
  * Praetor's cluster take effect in order, and only during the leader's term.
  */
 public interface Effects {
@@ -32,10 +32,16 @@ public interface Effects {
 
     RaftResponse append(ConsulServerLog server, AppendEntries request) throws IOException;
 
+    /** Reads a server's term and last index, and changes nothing. */
+    default RaftResponse readTerm(ConsulServerLog server) throws IOException {
+        return append(server, AppendEntries.readTerm());
+    }
+
     RaftResponse install(ConsulServerLog server, InstallSnapshot request, State state) throws IOException;
 
     void timeoutNow(ConsulServerLog server) throws IOException;
 
+    /** Returns the index and term of a server's last log entry, ignoring any snapshot. */
     RaftStats stats(ConsulServerLog server) throws IOException;
 
     /** Returns the IDs of the voters in a server's latest configuration. */

@@ -12,8 +12,8 @@ final class ElectionWatch {
 
     /**
      * Polls each server until its last entry is newer than every term that Praetor has reserved, then closes the scope.
-     * Such an entry proves that a majority voted and rejects Praetor's delayed messages. A server's claim to be the
-     * leader would not, because it may not have seen the fence.
+     * Only an elected leader writes such an entry, so a majority is in its term and rejects Praetor's delayed seals. A
+     * server's claim to be the leader would prove nothing: it may be an old leader that has not seen the fence.
      */
     static void start(Scope scope, MigrationRecord record, Runnable onElected) {
         record.servers().forEach(server -> poll(scope, server, record.term(), onElected));

@@ -7,15 +7,18 @@ import dev.praetor.model.migration.MigrationRecord;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** One attempt to hand the datacenter back, up to the phase {@code unsealing}. Any failure leaves Praetor in charge. */
+/**
+ * One attempt to hand the datacenter back, up to the commit of {@code unsealing}: check, rehearse, hold and copy.
+ * Consul's servers stay sealed throughout, so any failure can abort and leave Praetor in charge.
+ */
 final class Handback {
 
     /** A server responds only after the snapshot that it may be installing. */
     private static final long CHECK_TIMEOUT = 20_000;
 
     private final Context context;
-    private final Order order;
-    private final Following following;
+    private final MoveRequest move;
+    private final FollowerSync followers;
     private final Scope scope;
     private final List<ConsulServerLog> recorded;
 
@@ -25,33 +28,28 @@ final class Handback {
     private long lastLog;
     private OptionalLong pausedAt = OptionalLong.empty();
 
-    Handback(Context context, Order order, Following following) {
+    Handback(Context context, MoveRequest move, FollowerSync followers) {
         this.context = context;
-        this.order = order;
-        this.following = following;
+        this.move = move;
+        this.followers = followers;
         this.scope = context.newScope();
-        this.recorded = context.ledger().record().servers();
+        this.recorded = context.store().record().servers();
     }
 
     void start() {
         context.progress().enter("check");
-        scope.callEach(
-                recorded,
-                CHECK_TIMEOUT,
-                (effects, server) -> effects.append(server, AppendEntries.readTerm()),
-                logs -> {
-                    servers = logs.servers();
-                    lastLog = logs.max(RaftResponse::lastLog);
-                    if (servers.size() < Context.majority(recorded)) {
-                        context.progress()
-                                .fail(noMajority(logs.failures())
-                                        + "; start them on their old data directories and join them");
-                        return;
-                    }
-                    following.stop();
-                    // In the old term, a delayed periodic snapshot could replace the final one.
-                    context.ledger().reserveTerm(scope, logs.max(RaftResponse::term), this::rehearse);
-                });
+        scope.callEach(recorded, CHECK_TIMEOUT, Effects::readTerm, logs -> {
+            servers = logs.servers();
+            lastLog = logs.max(RaftResponse::lastLog);
+            if (servers.size() < Context.majority(recorded)) {
+                context.progress()
+                        .fail(noMajority(logs.failures()) + "; start them on their old data directories and join them");
+                return;
+            }
+            followers.stop();
+            // In the old term, a delayed periodic snapshot could replace the final one.
+            context.store().reserveTerm(scope, logs.max(RaftResponse::term), this::rehearse);
+        });
     }
 
     private void rehearse(long term) {
@@ -67,10 +65,10 @@ final class Handback {
 
     private void decide(long term, long copyMs) {
         context.progress().rehearsed(copyMs);
-        if (!order.allows(copyMs)) {
-            abort(term, order.tooSlow(copyMs));
-        } else if (order.dryRun()) {
-            following.start(term);
+        if (!move.allows(copyMs)) {
+            abort(term, move.tooSlow(copyMs));
+        } else if (move.dryRun()) {
+            followers.start(term);
             context.progress().succeed();
         } else {
             hold(term);
@@ -80,47 +78,46 @@ final class Handback {
     private void hold(long term) {
         context.progress().enter("hold");
         pausedAt = OptionalLong.of(context.now());
-        scope.after(order.maxPauseMs(), () -> abort(term, order.exceeded()));
-        context.ledger()
-                .hold(
-                        scope,
-                        () -> {
-                            context.progress().enter("copy");
-                            copy(term, () -> startLogs(term));
-                        },
-                        reason -> abort(term, reason));
+        scope.after(move.maxPauseMs(), () -> abort(term, move.exceeded()));
+        context.store().hold(scope, () -> copyFinalState(term), reason -> abort(term, reason));
+    }
+
+    private void copyFinalState(long term) {
+        context.progress().enter("copy");
+        copy(term, () -> startLogs(term));
     }
 
     /**
-     * Repeats the seal after the snapshot. That shows that the logs accept entries while Praetor can still stay active.
-     * It also gives Consul's leader a common entry to replicate from: a server cannot match a snapshot's index once its
-     * log is longer, and receiving the snapshot again would damage its log.
+     * Appends one more seal after the final snapshot, for two reasons. It shows that the logs accept entries, while an
+     * abort is still possible. And it gives all logs a common entry, from which Consul's next leader can replicate. The
+     * snapshot cannot serve as that entry: Consul's Raft library recognizes a snapshot's index only at the end of the
+     * log. The leader would then send the snapshot again, which damages the follower's log.
      */
     private void startLogs(long term) {
-        AppendEntries seal = AppendEntries.configuration(term, lastLog, term, List.of(context.self()));
+        AppendEntries seal = context.seal(term, lastLog, term);
         scope.callEach(
                 servers,
-                (effects, server) -> Responses.accepted(effects.append(server, seal)),
+                (effects, server) -> effects.append(server, seal).requireSuccess(),
                 seals -> continueWith(
                         term,
-                        new Transfer(lastLog + 1, seals.servers(), seals.failures()),
+                        new SnapshotTransfer(lastLog + 1, seals.servers(), seals.failures()),
                         () -> commitUnsealing(term)));
     }
 
     private void commitUnsealing(long term) {
         scope.close();
         context.progress().enter("unseal");
-        context.ledger()
+        context.store()
                 .commit(
                         _ -> new MigrationRecord(MigrationRecord.UNSEALING, term, 0, lastLog, servers),
                         () -> new Unsealing(context, pausedAt).start());
     }
 
     private void copy(long term, Runnable next) {
-        Transfer.send(context, scope, servers, term, lastLog, transfer -> continueWith(term, transfer, next));
+        SnapshotTransfer.send(context, scope, servers, term, lastLog, transfer -> continueWith(term, transfer, next));
     }
 
-    private void continueWith(long term, Transfer transfer, Runnable next) {
+    private void continueWith(long term, SnapshotTransfer transfer, Runnable next) {
         servers = transfer.servers();
         lastLog = transfer.index();
         if (servers.size() < Context.majority(recorded)) {
@@ -137,11 +134,11 @@ final class Handback {
     private void abort(long term, String reason) {
         scope.close();
         Runnable resume = () -> {
-            following.start(term);
+            followers.start(term);
             context.progress().fail(reason + ". Praetor is still in charge");
         };
         if (pausedAt.isPresent()) {
-            context.ledger().release(resume);
+            context.store().release(resume);
         } else {
             resume.run();
         }

@@ -5,21 +5,24 @@ import dev.praetor.model.migration.ConsulServerLog;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Keeps Consul's servers following. A server that misses a heartbeat is dropped, because it may have restarted. */
+/**
+ * Sends heartbeats, which keep fenced servers from starting an election and tell sealed servers where to forward
+ * requests. They stop for a server that misses one, because it may have restarted with an old state.
+ */
 final class Heartbeats {
 
     private static final long INTERVAL = 300;
 
-    private final Agenda agenda;
+    private final Scheduler scheduler;
     private final Map<String, Scope> byId = new HashMap<>();
 
-    Heartbeats(Agenda agenda) {
-        this.agenda = agenda;
+    Heartbeats(Scheduler scheduler) {
+        this.scheduler = scheduler;
     }
 
     /** Starts the heartbeats to a server, or changes their term. */
     void start(ConsulServerLog server, long term) {
-        Scope scope = new Scope(agenda);
+        Scope scope = new Scope(scheduler);
         Scope previous = byId.put(server.id(), scope);
         if (previous != null) {
             previous.close();
@@ -40,7 +43,7 @@ final class Heartbeats {
     private void send(Scope scope, ConsulServerLog server, long term) {
         scope.call(
                 Scope.MESSAGE_TIMEOUT,
-                effects -> Responses.accepted(effects.append(server, AppendEntries.heartbeat(term))),
+                effects -> effects.append(server, AppendEntries.heartbeat(term)).requireSuccess(),
                 _ -> scope.after(INTERVAL, () -> send(scope, server, term)),
                 _ -> scope.close());
     }

@@ -10,33 +10,31 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The migration during one term of Praetor's leader. Its inputs are orders, the outcomes of calls and the time; its
- * outputs are calls. The owner must not use it from two threads at once, and discards it when the term ends.
- *
- * <p>Safety does not depend on timing. Praetor accepts writes only in the phase {@code active}, which it enters after
- * a majority of Consul's servers is sealed, and leaves before any is unsealed. A sealed server neither campaigns nor
- * votes.
+ * The migration during one term of Praetor's leader; the package description explains the protocol. Its inputs are
+ * move requests, the outcomes of calls and the time. Its outputs are calls. The owner must not use it from two threads
+ * at once, and discards it when the term ends.
  */
 public final class Migration {
 
-    private final Agenda agenda;
+    private final Scheduler scheduler;
     private final Context context;
     private final Progress progress = new Progress();
-    private final Following following;
+    private final FollowerSync followers;
     private boolean movingBack;
     private boolean dryRun;
 
     /** Resumes from the record that earlier leaders committed. */
     public Migration(RaftServer self, MigrationRecord record, long now) {
-        agenda = new Agenda(now);
-        context = new Context(self, agenda, new Ledger(new Scope(agenda), record), new Heartbeats(agenda), progress);
-        following = new Following(context);
+        scheduler = new Scheduler(now);
+        context = new Context(
+                self, scheduler, new MigrationStore(new Scope(scheduler), record), new Heartbeats(scheduler), progress);
+        followers = new FollowerSync(context);
         switch (record.phase()) {
             case MigrationRecord.SEALING -> {
                 progress.enter("seal");
-                new Sealing(context, following, OptionalLong.empty()).recover();
+                new Sealing(context, followers, OptionalLong.empty()).recover();
             }
-            case MigrationRecord.ACTIVE -> following.startAbove(record.term());
+            case MigrationRecord.ACTIVE -> followers.startAbove(record.term());
             case MigrationRecord.UNSEALING -> {
                 movingBack = true;
                 progress.enter("unseal");
@@ -51,43 +49,43 @@ public final class Migration {
      *
      * @return false if a different operation is running
      */
-    public boolean submit(Order order, long now) {
+    public boolean submit(MoveRequest move, long now) {
         if (isBusy()) {
-            return order.back() == movingBack && order.dryRun() == dryRun;
+            return move.back() == movingBack && move.dryRun() == dryRun;
         }
-        agenda.advance(now);
-        movingBack = order.back();
-        dryRun = order.dryRun();
+        scheduler.advance(now);
+        movingBack = move.back();
+        dryRun = move.dryRun();
         progress.rehearsed(0);
-        if (order.back() != record().phase().equals(MigrationRecord.ACTIVE)) {
+        if (move.back() != record().phase().equals(MigrationRecord.ACTIVE)) {
             progress.succeed();
-        } else if (order.back()) {
-            new Handback(context, order, following).start();
+        } else if (move.back()) {
+            new Handback(context, move, followers).start();
         } else {
-            new Takeover(context, order, following).start();
+            new Takeover(context, move, followers).start();
         }
         return true;
     }
 
     public <R> void complete(Call<R> call, Outcome<R> outcome, long now) {
-        agenda.advance(now);
+        scheduler.advance(now);
         call.complete(outcome);
-        agenda.advance(now);
+        scheduler.advance(now);
     }
 
     /** Runs the timers that are due. */
     public void advance(long now) {
-        agenda.advance(now);
+        scheduler.advance(now);
     }
 
     /** Returns when to call {@link #advance}, or {@link Long#MAX_VALUE} if there is no timer. */
     public long nextTimer() {
-        return agenda.nextTimer();
+        return scheduler.nextTimer();
     }
 
     /** Removes and returns the new calls, which may run in parallel. */
     public List<Call<?>> takeCalls() {
-        return agenda.takeCalls();
+        return scheduler.takeCalls();
     }
 
     public boolean isBusy() {
@@ -113,6 +111,6 @@ public final class Migration {
     }
 
     private MigrationRecord record() {
-        return context.ledger().record();
+        return context.store().record();
     }
 }

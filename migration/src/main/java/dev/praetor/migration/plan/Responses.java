@@ -1,8 +1,6 @@
 package dev.praetor.migration.plan;
 
-import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.model.migration.ConsulServerLog;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,14 +16,6 @@ final class Responses<R> {
     private final Map<ConsulServerLog, R> values =
             new TreeMap<>(Comparator.comparing(ConsulServerLog::name).thenComparing(ConsulServerLog::id));
     private final List<String> failures = new ArrayList<>();
-
-    /** Returns a response, or throws if it is a rejection. */
-    static RaftResponse accepted(RaftResponse response) throws IOException {
-        if (!response.success()) {
-            throw new IOException("rejected in term " + response.term());
-        }
-        return response;
-    }
 
     void add(ConsulServerLog server, R value) {
         values.put(server, value);

@@ -3,9 +3,13 @@ package dev.praetor.migration.plan;
 import dev.praetor.model.migration.ConsulServerLog;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** A group of calls and timers. None of their callbacks runs after the scope is closed. */
+/**
+ * A group of calls and timers that are abandoned together. None of their callbacks runs after the scope is closed, so
+ * a step that gives up closes its scope and need not guard against late responses.
+ */
 final class Scope {
 
     /** How long a Consul server may take to respond to a small message. */
@@ -16,11 +20,11 @@ final class Scope {
         R send(Effects effects, ConsulServerLog server) throws IOException;
     }
 
-    private final Agenda agenda;
+    private final Scheduler scheduler;
     private boolean open = true;
 
-    Scope(Agenda agenda) {
-        this.agenda = agenda;
+    Scope(Scheduler scheduler) {
+        this.scheduler = scheduler;
     }
 
     boolean isOpen() {
@@ -32,18 +36,18 @@ final class Scope {
     }
 
     void after(long delay, Runnable task) {
-        agenda.schedule(delay, this::isOpen, task);
+        scheduler.schedule(delay, this::isOpen, task);
     }
 
     <R> void call(long timeout, Call.Operation<R> operation, Consumer<R> onSuccess, Consumer<String> onFailure) {
         Call<R> call = new Call<>(this, operation, onSuccess, onFailure);
-        agenda.send(call);
-        agenda.schedule(timeout, call::isAwaited, () -> call.fail("no response within " + timeout + " ms"));
+        scheduler.send(call);
+        scheduler.schedule(timeout, call::isAwaited, () -> call.fail("no response within " + timeout + " ms"));
     }
 
     /** Changes Praetor's cluster. There is no timeout, so that a later change cannot overtake this one. */
     void change(Call.Action action, Runnable onSuccess, Consumer<String> onFailure) {
-        agenda.send(new Call<>(this, action.asOperation(), _ -> onSuccess.run(), onFailure));
+        scheduler.send(new Call<>(this, action.asOperation(), _ -> onSuccess.run(), onFailure));
     }
 
     <R> void callEach(Collection<ConsulServerLog> servers, Request<R> request, Consumer<Responses<R>> next) {
@@ -53,26 +57,35 @@ final class Scope {
     /** Calls the servers in parallel, and continues when each has responded or failed. */
     <R> void callEach(
             Collection<ConsulServerLog> servers, long timeout, Request<R> request, Consumer<Responses<R>> next) {
-        Responses<R> responses = new Responses<>();
-        int expected = servers.size();
-        Runnable continueIfComplete = () -> {
-            if (responses.count() == expected) {
+        if (servers.isEmpty()) {
+            next.accept(new Responses<>());
+        }
+        collect(servers, timeout, request, (_, responses) -> {
+            if (responses.count() == servers.size()) {
                 next.accept(responses);
             }
-        };
+        });
+    }
+
+    /** Calls the servers in parallel. Whenever one responds or fails, reports it with all responses so far. */
+    <R> void collect(
+            Collection<ConsulServerLog> servers,
+            long timeout,
+            Request<R> request,
+            BiConsumer<ConsulServerLog, Responses<R>> afterEach) {
+        Responses<R> responses = new Responses<>();
         for (ConsulServerLog server : servers) {
             call(
                     timeout,
                     effects -> request.send(effects, server),
                     value -> {
                         responses.add(server, value);
-                        continueIfComplete.run();
+                        afterEach.accept(server, responses);
                     },
                     reason -> {
                         responses.addFailure(server, reason);
-                        continueIfComplete.run();
+                        afterEach.accept(server, responses);
                     });
         }
-        continueIfComplete.run();
     }
 }

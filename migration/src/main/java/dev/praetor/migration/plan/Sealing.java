@@ -10,8 +10,25 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The phase {@code sealing}: Praetor has the state up to the cut, and accepts no writes. It ends when a majority of
- * Consul's servers accepts the seal in one term, or when Consul elects a leader.
+ * The phase {@code sealing}: Praetor has Consul's state up to the cut, and tries to stop Consul's elections for good.
+ * The package description defines the terms and gives the proof.
+ *
+ * <p>Sealing races with Consul's next election, and only one of them can reach a majority. The phase ends only with
+ * evidence of the winner. A timeout is no evidence, because a seal may have arrived although its response was lost.
+ *
+ * <pre>
+ *   Takeover --&gt; seal -------- a majority accepts in one term --------&gt; active
+ *                ^  |
+ *     a majority |  | too few accept
+ *   is unchanged |  v
+ *   new leader --&gt; recover ---- a log has an entry in a newer term ----&gt; standby
+ *                ^  |
+ *                +--+ neither: stop the heartbeats, so that Consul can elect, and wait
+ * </pre>
+ *
+ * Recovery fences in a new term before it compares the logs with the record. Without that fence, a Consul leader could
+ * acknowledge a write between the comparison and the seal. Seals from earlier terms do not count toward the majority,
+ * because a Consul leader may have removed them since.
  */
 final class Sealing {
 
@@ -21,50 +38,41 @@ final class Sealing {
     private static final long RETRY_DELAY = 1_000;
 
     private final Context context;
-    private final Following following;
+    private final FollowerSync followers;
     private final OptionalLong pausedAt;
     private final List<ConsulServerLog> servers;
     private final Scope scope;
 
-    Sealing(Context context, Following following, OptionalLong pausedAt) {
+    Sealing(Context context, FollowerSync followers, OptionalLong pausedAt) {
         this.context = context;
-        this.following = following;
+        this.followers = followers;
         this.pausedAt = pausedAt;
-        this.servers = context.ledger().record().servers();
+        this.servers = context.store().record().servers();
         this.scope = context.newScope();
     }
 
     /**
-     * Seals servers that were fenced in the recorded term and had unchanged logs. A seal replaces an earlier one: a server
-     * can undo only its last configuration, so it would stay sealed if a Consul leader removed two.
+     * Seals servers that were fenced in the recorded term and had unchanged logs.
+     *
+     * <p>The seal goes directly after the recorded end of the log, where it overwrites any earlier seal. Seals must not
+     * pile up: a server remembers only its last two configurations. If a Consul leader removed two seals from its log,
+     * it would fall back to the first seal instead of Consul's voters.
      */
     void seal(List<ConsulServerLog> unchanged) {
         long term = term();
         Scope sealing = context.newScope();
-        Responses<RaftResponse> seals = new Responses<>();
-        Runnable decide = () -> {
+        Scope.Request<RaftResponse> seal = (effects, server) -> {
+            AppendEntries entry = context.seal(term, server.lastIndex(), server.lastTerm());
+            return effects.append(server, entry).requireSuccess();
+        };
+        sealing.collect(unchanged, Scope.MESSAGE_TIMEOUT, seal, (_, seals) -> {
             if (seals.servers().size() == Context.majority(servers)) {
                 sealing.close();
                 activate();
             } else if (seals.count() == unchanged.size()) {
                 retry("the seal failed on " + seals.failures(), RETRY_DELAY);
             }
-        };
-        for (ConsulServerLog server : unchanged) {
-            AppendEntries seal = AppendEntries.configuration(
-                    term, server.lastIndex(), server.lastTerm(), term, List.of(context.self()));
-            sealing.call(
-                    Scope.MESSAGE_TIMEOUT,
-                    effects -> Responses.accepted(effects.append(server, seal)),
-                    response -> {
-                        seals.add(server, response);
-                        decide.run();
-                    },
-                    reason -> {
-                        seals.addFailure(server, reason);
-                        decide.run();
-                    });
-        }
+        });
     }
 
     /** Continues after a failure or a change of leader. */
@@ -73,10 +81,7 @@ final class Sealing {
             if (stats.max(RaftStats::lastTerm) > term()) {
                 returnToStandby();
             } else {
-                scope.callEach(
-                        stats.servers(),
-                        (effects, server) -> effects.append(server, AppendEntries.readTerm()),
-                        this::reserveTerm);
+                scope.callEach(stats.servers(), Effects::readTerm, this::reserveTerm);
             }
         });
     }
@@ -89,15 +94,17 @@ final class Sealing {
                     RETRY_DELAY);
             return;
         }
-        // All seals are whole steps apart, which tells them from the first entry of a Consul leader.
-        long steps = Math.ceilDiv(terms.max(RaftResponse::term) - term(), Ledger.TERM_STEP);
-        context.ledger().reserveTerm(scope, term() + steps * Ledger.TERM_STEP, term -> fence(terms.servers(), term));
+        // Round up, so that all terms of this takeover differ by multiples of TERM_STEP, as isSealed requires.
+        long steps = Math.ceilDiv(terms.max(RaftResponse::term) - term(), MigrationStore.TERM_STEP);
+        context.store()
+                .reserveTerm(scope, term() + steps * MigrationStore.TERM_STEP, term -> fence(terms.servers(), term));
     }
 
     private void fence(List<ConsulServerLog> reachable, long term) {
         scope.callEach(
                 reachable,
-                (effects, server) -> Responses.accepted(effects.append(server, AppendEntries.fence(term))),
+                (effects, server) ->
+                        effects.append(server, AppendEntries.fence(term)).requireSuccess(),
                 fences -> {
                     fences.servers().forEach(server -> context.heartbeats().start(server, term));
                     scope.callEach(fences.servers(), Effects::stats, stats -> compareLogs(fences, stats));
@@ -105,7 +112,7 @@ final class Sealing {
     }
 
     private void compareLogs(Responses<RaftResponse> fences, Responses<RaftStats> stats) {
-        // The statistics omit an installed snapshot, but the fence response includes it.
+        // A snapshot from a Consul leader also changes a server. It shows only in the fence response's last index.
         List<ConsulServerLog> unchanged = stats.servers(
                 server -> stats.of(server).lastIndex() == fences.of(server).lastLog()
                         && (isAsRecorded(server, stats.of(server)) || isSealed(server, stats.of(server))));
@@ -121,6 +128,7 @@ final class Sealing {
                                 .thenComparingLong(RaftStats::lastIndex)
                                 .reversed()))
                 .toList();
+        // A changed log suggests that Consul is electing, and another fence would interrupt that.
         long delay = unchanged.size() < stats.servers().size() ? ELECTION_WAIT : RETRY_DELAY;
         context.startElection(scope, candidates, () -> retry("waiting for Consul to elect a leader", delay));
     }
@@ -129,17 +137,23 @@ final class Sealing {
         return log.lastIndex() == recorded.lastIndex() && log.lastTerm() == recorded.lastTerm();
     }
 
+    /**
+     * Returns whether the log is as recorded, plus one seal. A new Consul leader also appends exactly one entry, and
+     * Consul reports only an entry's index and term, so the term must tell them apart. Seals have terms such as 1007
+     * and 2007, a multiple of {@link MigrationStore#TERM_STEP} apart. An election after a fence has a term such as
+     * 1008.
+     */
     private boolean isSealed(ConsulServerLog recorded, RaftStats log) {
         return log.lastIndex() == recorded.lastIndex() + 1
                 && log.lastTerm() > recorded.lastTerm()
-                && (term() - log.lastTerm()) % Ledger.TERM_STEP == 0;
+                && (term() - log.lastTerm()) % MigrationStore.TERM_STEP == 0;
     }
 
     private void retry(String reason, long delay) {
         context.heartbeats().stop();
         context.progress().stall(reason);
         Scope waiting = context.newScope();
-        ElectionWatch.start(waiting, context.ledger().record(), this::returnToStandby);
+        ElectionWatch.start(waiting, context.store().record(), this::returnToStandby);
         waiting.after(delay, () -> {
             waiting.close();
             recover();
@@ -149,7 +163,7 @@ final class Sealing {
     private void activate() {
         context.progress().enter("activate");
         context.endPause(MigrationRecord.ACTIVE, pausedAt, () -> {
-            following.start(term());
+            followers.start(term());
             context.progress().succeed();
         });
     }
@@ -162,6 +176,6 @@ final class Sealing {
     }
 
     private long term() {
-        return context.ledger().record().term();
+        return context.store().record().term();
     }
 }

@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** One attempt to take over, up to the phase {@code sealing}. Any failure leaves Consul in charge. */
+/**
+ * One attempt to take over, up to the commit of {@code sealing}: check, rehearse, hold, fence, cut and copy. Each
+ * method is a step that names its successor. None of them seals, so any failure can abort and leave Consul in charge.
+ */
 final class Takeover {
 
     private static final long CHECK_TIMEOUT = 60_000;
@@ -22,8 +25,8 @@ final class Takeover {
     private static final long SEALING_COMMIT_TIMEOUT = 10_000;
 
     private final Context context;
-    private final Order order;
-    private final Following following;
+    private final MoveRequest move;
+    private final FollowerSync followers;
     private final Scope scope;
 
     /** Consul's voters, with the longest log first once that is known. */
@@ -32,10 +35,10 @@ final class Takeover {
     private OptionalLong pausedAt = OptionalLong.empty();
     private boolean fenced;
 
-    Takeover(Context context, Order order, Following following) {
+    Takeover(Context context, MoveRequest move, FollowerSync followers) {
         this.context = context;
-        this.order = order;
-        this.following = following;
+        this.move = move;
+        this.followers = followers;
         this.scope = context.newScope();
     }
 
@@ -75,15 +78,15 @@ final class Takeover {
     }
 
     private void readTerms() {
-        callAll("a Raft request", (effects, server) -> effects.append(server, AppendEntries.readTerm()), terms -> {
+        callAll("a Raft request", Effects::readTerm, terms -> {
             long copyMs = context.progress().rehearsalMs();
-            if (!order.allows(copyMs)) {
-                abort(order.tooSlow(copyMs));
-            } else if (order.dryRun()) {
+            if (!move.allows(copyMs)) {
+                abort(move.tooSlow(copyMs));
+            } else if (move.dryRun()) {
                 context.progress().succeed();
             } else {
                 sortByLog(terms);
-                context.ledger().reserveTerm(scope, terms.max(RaftResponse::term), this::hold);
+                context.store().reserveTerm(scope, terms.max(RaftResponse::term), this::hold);
             }
         });
     }
@@ -91,8 +94,8 @@ final class Takeover {
     private void hold(long term) {
         context.progress().enter("hold");
         pausedAt = OptionalLong.of(context.now());
-        scope.after(order.maxPauseMs(), () -> abort(order.exceeded()));
-        context.ledger().hold(scope, () -> fence(term), this::abort);
+        scope.after(move.maxPauseMs(), () -> abort(move.exceeded()));
+        context.store().hold(scope, () -> fence(term), this::abort);
     }
 
     private void fence(long term) {
@@ -100,7 +103,8 @@ final class Takeover {
         fenced = true;
         scope.callEach(
                 servers,
-                (effects, server) -> Responses.accepted(effects.append(server, AppendEntries.fence(term))),
+                (effects, server) ->
+                        effects.append(server, AppendEntries.fence(term)).requireSuccess(),
                 fences -> {
                     sortByLog(fences);
                     if (fences.hasFailures()) {
@@ -113,6 +117,7 @@ final class Takeover {
                 });
     }
 
+    /** Computes the cut, provided that all logs end in one term of Consul's and have not moved since the fence. */
     private void cut(long term, Responses<RaftResponse> fences, Responses<RaftStats> stats) {
         long lastTerm = stats.max(RaftStats::lastTerm);
         List<ConsulServerLog> logs = new ArrayList<>();
@@ -128,7 +133,7 @@ final class Takeover {
             logs.add(new ConsulServerLog(server.id(), server.name(), server.address(), log.lastIndex(), lastTerm));
         }
         servers = List.copyOf(logs);
-        // Logs that end in the same term are prefixes of the longest one.
+        // The logs are prefixes of the first and are sorted by length, so a majority has this index.
         long cut = servers.get(Context.majority(servers) - 1).lastIndex();
         callAll("reading the Raft configuration", Effects::voters, voters -> {
             Set<String> ids = servers.stream().map(ConsulServerLog::id).collect(Collectors.toSet());
@@ -140,16 +145,18 @@ final class Takeover {
         });
     }
 
+    /** A snapshot has only applied entries, and a server applies only those that a leader declares committed. */
     private void commitCut(long term, long cut) {
         ConsulServerLog longest = servers.getFirst();
         AppendEntries commit = AppendEntries.commit(term, longest.lastIndex(), longest.lastTerm(), cut);
         scope.call(
                 Scope.MESSAGE_TIMEOUT,
-                effects -> Responses.accepted(effects.append(longest, commit)),
+                effects -> effects.append(longest, commit).requireSuccess(),
                 _ -> copyCut(term, cut),
                 reason -> abort("could not commit index " + cut + " on " + longest.name() + ": " + reason));
     }
 
+    /** Repeats the copy until the server has applied the cut, which it does in the background. */
     private void copyCut(long term, long cut) {
         context.progress().enter("copy");
         copy(cut, index -> {
@@ -169,16 +176,16 @@ final class Takeover {
         // A leader that cannot commit must not keep Consul fenced.
         Scope committing = context.newScope();
         committing.after(SEALING_COMMIT_TIMEOUT, context.heartbeats()::stop);
-        context.ledger().commit(_ -> new MigrationRecord(MigrationRecord.SEALING, term, 0, cut, servers), () -> {
+        context.store().commit(_ -> new MigrationRecord(MigrationRecord.SEALING, term, 0, cut, servers), () -> {
             committing.close();
-            new Sealing(context, following, pausedAt).seal(servers);
+            new Sealing(context, followers, pausedAt).seal(servers);
         });
     }
 
     private void copy(long minIndex, Consumer<Long> next) {
         ConsulServerLog source = servers.getFirst();
         scope.call(
-                COPY_GRACE + 2 * order.maxPauseMs(),
+                COPY_GRACE + 2 * move.maxPauseMs(),
                 effects -> effects.copy(source, minIndex),
                 next,
                 reason -> abort("could not copy the snapshot of " + source.name() + ": " + reason));
@@ -211,6 +218,6 @@ final class Takeover {
         context.startElection(
                 context.newScope(),
                 fenced ? servers : List.of(),
-                () -> context.ledger().release(() -> context.progress().fail(reason + ". Consul is still in charge")));
+                () -> context.store().release(() -> context.progress().fail(reason + ". Consul is still in charge")));
     }
 }

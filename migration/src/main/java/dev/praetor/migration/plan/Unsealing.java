@@ -9,8 +9,12 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The phase {@code unsealing}: the recorded servers have the final snapshot, and become voters again. Consul may have a
- * leader at any moment, so Praetor can never return to {@code active} from here.
+ * The phase {@code unsealing}: the recorded servers have the final snapshot, and become voters again. Once the first
+ * unseal is sent, Consul may have a leader at any moment, so Praetor can never return to {@code active} from here. It
+ * repeats the unseal and TimeoutNow until Consul has a leader.
+ *
+ * <p>The last index of a log shows how far that server is. At the recorded index, it is still sealed. One further, it
+ * is unsealed. Beyond that, a Consul leader has written to it.
  */
 final class Unsealing {
 
@@ -26,7 +30,7 @@ final class Unsealing {
     Unsealing(Context context, OptionalLong pausedAt) {
         this.context = context;
         this.pausedAt = pausedAt;
-        this.record = context.ledger().record();
+        this.record = context.store().record();
         this.voters = record.servers().stream()
                 .map(server -> new RaftServer(server.id(), server.address()))
                 .toList();
@@ -42,8 +46,7 @@ final class Unsealing {
     }
 
     private void readLogs() {
-        scope.callEach(
-                record.servers(), (effects, server) -> effects.append(server, AppendEntries.readTerm()), this::unseal);
+        scope.callEach(record.servers(), Effects::readTerm, this::unseal);
     }
 
     private void unseal(Responses<RaftResponse> logs) {
@@ -52,14 +55,15 @@ final class Unsealing {
             scope.after(RETRY_DELAY, this::readLogs);
             return;
         }
-        // The entry always has the recorded term. The request has the server's, which a delayed TimeoutNow may have
-        // raised.
+        // Every attempt appends the same entry, in the recorded term, so that all logs agree. The message around it
+        // uses the server's own term: a delayed TimeoutNow may have raised that, and a lower one would be rejected.
         scope.callEach(
                 logs.servers(server -> logs.of(server).lastLog() == record.index()),
-                (effects, server) -> Responses.accepted(effects.append(
-                        server,
-                        AppendEntries.configuration(
-                                logs.of(server).term(), record.index(), record.term(), record.term(), voters))),
+                (effects, server) -> effects.append(
+                                server,
+                                AppendEntries.configuration(
+                                        logs.of(server).term(), record.index(), record.term(), record.term(), voters))
+                        .requireSuccess(),
                 appends -> elect(logs, appends.servers()));
     }
 

@@ -1,4 +1,218 @@
-/** The phases of a migration as a state machine without I/O, threads or a clock. Times are in milliseconds. */
+/**
+ * Moves a running datacenter from Consul's servers to Praetor's (the <em>takeover</em>) and back (the
+ * <em>handback</em>).
+ *
+ * <h2>The problem</h2>
+ *
+ * Consul's servers and Praetor's servers are two separate Raft clusters, each with its own leader, log and state. No
+ * transaction spans both. Praetor must copy Consul's state and then start to accept writes, while clients keep writing
+ * to Consul and while any server may crash and any message may be lost or arrive late. Two things must always hold:
+ *
+ * <ol>
+ *   <li><b>One writer.</b> The two clusters never accept writes at the same time.
+ *   <li><b>No lost write.</b> The cluster that accepts writes has every write that either cluster has acknowledged.
+ * </ol>
+ *
+ * Consul is unmodified and has no command to stop for good. So Praetor's leader sends it ordinary Raft messages, as if
+ * it were Consul's leader, and lets Consul's own Raft rules stop it. In this note, "Praetor" sends and commits through
+ * its current leader, and a "server" or "majority" is Consul's.
+ *
+ * <h2>The Raft rules that this relies on</h2>
+ *
+ * A Raft cluster elects a leader, which appends each write to its log and copies the entry to the other servers. Time
+ * is divided into numbered <em>terms</em>; each election starts a new one. An entry has an <em>index</em> (its position
+ * in the log) and the term in which it was created. A <em>snapshot</em> is the state up to some index.
+ *
+ * <ul>
+ *   <li><b>Majority rule.</b> A candidate needs the votes of a majority of the <em>voters</em> to become leader, and a
+ *       leader acknowledges a write only after a majority has stored it. Any two majorities share a server.
+ *   <li><b>Term rule.</b> A server keeps the highest term that it has seen on disk, including a term in which it voted.
+ *       It rejects every message from a lower term. It follows whoever claims to lead in a higher term, even if it
+ *       was the leader itself.
+ *   <li><b>Voter rule.</b> The list of voters is itself a log entry, called a <em>configuration</em>. A server obeys
+ *       the last one in its log as soon as it has stored it. It votes only for a candidate on that list, and as a
+ *       candidate it counts only the votes of that list.
+ *   <li><b>Log rule.</b> Logs whose last entries have the same term are prefixes of the longest one. Only a leader
+ *       changes a log. A new leader first appends an empty entry in its own term, and overwrites entries of its
+ *       followers that conflict with its log.
+ *   <li><b>Timeout rule.</b> A voter that hears from no leader for some seconds starts an election. A leader prevents
+ *       that with <em>heartbeats</em>. The message <em>TimeoutNow</em> makes a server start one at once.
+ * </ul>
+ *
+ * <h2>Vocabulary</h2>
+ *
+ * <dl>
+ *   <dt>record, phase
+ *   <dd>The record is one row in Praetor's replicated state, so it survives the crash of Praetor's leader. It holds the
+ *       phase (see the diagram), the last reserved term, and Consul's servers with the ends of their logs.
+ *   <dt>reserved term
+ *   <dd>A term of Consul's Raft for Praetor's messages, at least 1,000 above any that Praetor has seen. Praetor commits
+ *       it to the record before using it, so every attempt has a higher term than all earlier ones. It is unrelated to
+ *       the terms of Praetor's own Raft cluster.
+ *   <dt>hold
+ *   <dd>Praetor's servers let requests wait instead of serving or relaying them. Clients see a pause, not an error.
+ *   <dt>fence
+ *   <dd>An empty message in the reserved term. By the term rule, it deposes Consul's leader and freezes the receiver's
+ *       log. A fence is temporary: if Praetor's heartbeats stop, Consul elects a leader in a still higher term.
+ *   <dt>cut
+ *   <dd>The highest index that a majority of the fenced servers has stored. Every acknowledged write is at or below it.
+ *   <dt>seal
+ *   <dd>A configuration whose only voter is Praetor's leader, appended to a server's log. Praetor never takes part in
+ *       Consul's elections. So by the voter rule, a sealed server can neither win an election nor vote in one. A seal
+ *       is on disk, and needs no heartbeats.
+ *   <dt>unseal
+ *   <dd>To append a configuration in which Consul's servers are the voters again.
+ * </dl>
+ *
+ * <h2>Phases</h2>
+ *
+ * <pre>
+ *                    hold, fence, cut, copy
+ *      STANDBY  --------------------------------&gt;  SEALING
+ *   Consul writes  &lt;-----------------------------  Praetor waits
+ *         ^          Consul has elected a leader      |
+ *         |                                           | a majority has accepted
+ *         | Consul has elected a leader               | the seal in one term
+ *         |                                           v
+ *     UNSEALING  &lt;-------------------------------  ACTIVE
+ *   Praetor waits    hold, copy the state back     Praetor writes
+ * </pre>
+ *
+ * Each arrow is one commit of the record. <b>The invariant: Praetor accepts writes only in {@code active}, and
+ * throughout {@code active} a majority of Consul's servers is sealed.</b> {@code PhaseGate}, in the server module,
+ * enforces the first half. This package enforces the second: it seals before it commits {@code active}, and commits
+ * {@code unsealing} before it unseals. In {@code standby}, Praetor's servers relay requests to Consul.
+ *
+ * <h2>The takeover</h2>
+ *
+ * <ol>
+ *   <li>Check Consul, rehearse the copy, reserve a term T, and hold. This hold only spares clients errors. Safety
+ *       cannot depend on it, because clients also reach Consul's servers directly.
+ *   <li>Fence every server in T, and send heartbeats.
+ *   <li>Read where each log ends, and compute the cut. Give up unless all logs end in the same term, so that the log
+ *       rule makes their indexes comparable.
+ *   <li>Tell the server with the longest log to apply it up to the cut, and restore its snapshot of exactly that index.
+ *   <li>Commit {@code sealing}, with the end of each log.
+ *   <li>Send each server the seal in T.
+ *   <li>Once a majority has accepted it, commit {@code active}, which ends the hold.
+ * </ol>
+ *
+ * <p><b>Why there is one writer.</b> After step 2, no leader from a term below T can store an entry. Could a leader be
+ * elected in a term above T, before or after step 7? Take the first one. Its majority of voters shares a server with
+ * the majority that accepted the seal. If that server voted first, its term was above T, and it would have rejected the
+ * seal. If it was sealed first, it would have refused to vote, because no earlier leader existed to remove the seal.
+ * Both are contradictions. So either the seal or an election reaches a majority, never both.
+ *
+ * <p><b>Why no write is lost.</b> A write that Consul acknowledged in a term below T is on a majority, so it is at or
+ * below the cut, and in the copy. A write in a later term needs a new leader, and then the seal fails, as just shown.
+ *
+ * <h2>An example</h2>
+ *
+ * Consul has the servers A, B and C. A leads in term 7 and has acknowledged writes up to index 101. Praetor reserves
+ * term 1007 and fences all three.
+ *
+ * <pre>
+ *   index   100   101   102   103   104
+ *   A        7     7     7     7   seal      each number is the term of an entry
+ *   B        7     7     7   seal
+ *   C        7   seal    ^
+ *                       cut
+ * </pre>
+ *
+ * The logs end at 103, 102 and 100. Two of three servers have 102, so that is the cut. The copy includes the
+ * acknowledged write 101, although C lacks it. It also includes 102, and omits 103. Neither was acknowledged, and as
+ * after any change of leader, their clients get an error and cannot know the outcome. Praetor then appends the seals,
+ * and becomes active when two servers have accepted theirs.
+ *
+ * <p>Suppose instead that Praetor's leader crashes when only A is sealed. Its successor finds {@code sealing}:
+ *
+ * <ul>
+ *   <li>If B and C have not timed out yet, it reserves 2007 and fences again. It finds the logs as recorded, except for
+ *       A's seal, so the copy is still complete. It seals in 2007 and becomes active.
+ *   <li>If B and C have elected B in term 1008, Consul accepts writes again, and B overwrites A's last two entries. A
+ *       late seal from the crashed leader has term 1007, and is rejected. The successor sees an entry of term 1008, and
+ *       returns to {@code standby}. The copy is never used.
+ * </ul>
+ *
+ * <h2>The handback</h2>
+ *
+ * <ol>
+ *   <li>Check that a majority responds, reserve a new term U, and rehearse.
+ *   <li>Hold, and wait for the writes in flight. Praetor's state is now final.
+ *   <li>Install it as a snapshot on at least a majority. The snapshot contains the seal, so Consul still cannot elect.
+ *   <li>Commit {@code unsealing}, with the servers that installed it.
+ *   <li>Unseal those servers, naming only them as voters, and send one of them TimeoutNow.
+ *   <li>When a log has an entry in a term above U, Consul has a leader. Commit {@code standby}.
+ * </ol>
+ *
+ * <p><b>Why there is one writer.</b> Praetor stops accepting writes at step 4, before any server is unsealed. It never
+ * returns from {@code unsealing} to {@code active}, because an unseal that seemed to fail may have arrived.
+ *
+ * <p><b>Why no write is lost.</b> Praetor accepts no write between steps 2 and 4: the hold lasts as long as its leader
+ * leads, and a deposed leader cannot commit step 4. Every new voter has the final snapshot, so whichever wins has every
+ * write. An older snapshot that arrives late has a term below U, and is rejected.
+ *
+ * <h2>Crashes and partitions</h2>
+ *
+ * Praetor cannot tell a crashed server from an unreachable one, and treats both alike. After Praetor's leader fails,
+ * its successor acts on the record alone. A deposed leader that keeps running cannot commit, and its messages to Consul
+ * are just late messages of its own attempt.
+ *
+ * <ul>
+ *   <li><b>In {@code standby}</b> (takeover steps 1 to 4), the attempt has sealed nothing. It ends, the heartbeats
+ *       stop, and Consul elects a leader.
+ *   <li><b>In {@code sealing}</b>, any number of servers may be sealed, so Praetor can neither proceed nor give up
+ *       without looking. It returns to {@code standby} if Consul has elected a leader. Otherwise it fences in a new
+ *       term, and seals again if a majority's logs are unchanged except for seals. A write acknowledged in the meantime
+ *       would be on a majority, and so in one of those logs. Until one case applies, it retries.
+ *   <li><b>In {@code active}</b> (including handback steps 1 to 3), Consul stays sealed through restarts and
+ *       partitions. A minority that missed the seal cannot elect a leader. A failed handback just ends the hold.
+ *   <li><b>In {@code unsealing}</b>, Praetor repeats steps 5 and 6 until they succeed.
+ * </ul>
+ *
+ * No argument above uses a clock. Timeouts decide only when to give up or retry. The price is availability: if Consul
+ * loses a majority for good in {@code sealing} or {@code unsealing}, Praetor cannot learn the outcome, and keeps
+ * holding writes.
+ *
+ * <h2>Assumptions</h2>
+ *
+ * <ul>
+ *   <li>Consul's Raft library follows the rules above. The preflight allows only a tested release.
+ *   <li>Servers keep their disks. Nobody restores an old data directory, bootstraps Consul again or overrides its
+ *       voters with {@code peers.json}, any of which would remove a seal.
+ *   <li>Only one Praetor cluster takes over. The preflight rejects standbys that have formed separate clusters.
+ *   <li>Consul's own elections, which raise its term by one each, do not land on a term that Praetor reserves. The gap
+ *       of 1,000 is there for this.
+ * </ul>
+ *
+ * Stale reads, which any server answers from its own state, are outside the guarantees: a sealed server lags behind.
+ *
+ * <h2>Alternatives that fail</h2>
+ *
+ * <ul>
+ *   <li><b>Save a snapshot, then stop Consul.</b> Writes that Consul acknowledges in between are lost.
+ *   <li><b>Only hold, or rate-limit Consul's writes.</b> Clients bypass the hold, and Consul's leader writes by itself,
+ *       for example when a session expires.
+ *   <li><b>Fence without sealing.</b> A partition stops the heartbeats, Consul elects a leader, and there are two
+ *       writers.
+ *   <li><b>Seal without committing {@code sealing} first.</b> After a crash, the successor would find {@code standby}
+ *       and relay to a Consul that can never elect a leader.
+ *   <li><b>Use {@code consul leave} as the fence.</b> It cannot be undone if the copy fails, and the last server
+ *       accepts writes again when it restarts.
+ *   <li><b>Follow Consul's log as a non-voter.</b> Praetor would have to apply every log command of every Consul
+ *       release, and would still need a fence and a seal.
+ * </ul>
+ *
+ * <h2>The code</h2>
+ *
+ * {@link Migration} is the entry point. {@link Takeover} runs takeover steps 1 to 5 and {@link Sealing} the rest;
+ * {@link Handback} runs handback steps 1 to 4 and {@link Unsealing} the rest. {@link FollowerSync} runs while Praetor
+ * is active, and {@link MigrationStore} commits the record.
+ *
+ * <p>The package has no I/O, threads or clock: it receives the time in milliseconds, and requests {@link Effects}. That
+ * lets {@code MigrationSimulationTest} run it against a model of Consul's Raft library with a fault at every step, and
+ * check both guarantees on every acknowledged write.
+ */
 @NullMarked
 package dev.praetor.migration.plan;
 

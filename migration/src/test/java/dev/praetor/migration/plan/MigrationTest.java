@@ -31,13 +31,14 @@ final class MigrationTest {
 
     @Test
     void dryRunsKeepThePhase() {
-        MigrationStatus status = world.attempt(new Order(false, 4_000, true, false));
+        MigrationStatus status = world.attempt(new MoveRequest(false, 4_000, true, false));
         assertThat(status.error()).isEmpty();
         assertThat(status.pauseMs()).isPositive();
         assertThat(world.record).isEqualTo(MigrationRecord.INITIAL);
 
         world.complete(RUN);
-        assertThat(world.attempt(new Order(true, 4_000, true, false)).error()).isEmpty();
+        assertThat(world.attempt(new MoveRequest(true, 4_000, true, false)).error())
+                .isEmpty();
         assertThat(world.record.phase()).isEqualTo("active");
         world.awaitConvergence();
     }
@@ -48,9 +49,10 @@ final class MigrationTest {
         if (back) {
             world.complete(RUN);
         }
-        assertThat(world.attempt(new Order(back, 2, false, false)).error())
+        assertThat(world.attempt(new MoveRequest(back, 2, false, false)).error())
                 .contains("over two thirds of -max-pause (2 ms)");
-        assertThat(world.attempt(new Order(back, 2, false, true)).error()).contains("the pause exceeded -max-pause");
+        assertThat(world.attempt(new MoveRequest(back, 2, false, true)).error())
+                .contains("the pause exceeded -max-pause");
         assertThat(world.record.phase()).isEqualTo(phase);
         world.verifyRecovery();
     }
@@ -62,7 +64,7 @@ final class MigrationTest {
         long now = world.network.now();
 
         assertThat(world.migration().submit(BACK, now)).isFalse();
-        assertThat(world.migration().submit(new Order(false, 4_000, true, false), now))
+        assertThat(world.migration().submit(new MoveRequest(false, 4_000, true, false), now))
                 .isFalse();
         assertThat(world.migration().submit(RUN, now)).isTrue();
         assertThat(world.migration().takeCalls()).isEmpty();

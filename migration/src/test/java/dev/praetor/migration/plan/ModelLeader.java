@@ -68,8 +68,8 @@ final class ModelLeader implements Effects {
         stopsAt = frozenUntil + thenRunsFor;
     }
 
-    void submit(Order order) {
-        migration.submit(order, network.now());
+    void submit(MoveRequest move) {
+        migration.submit(move, network.now());
         dispatch();
     }
 

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 final class Simulation {
 
     static final String PRAETOR = "praetor";
-    static final Order RUN = new Order(false, 4_000, false, false);
-    static final Order BACK = new Order(true, 4_000, false, false);
+    static final MoveRequest RUN = new MoveRequest(false, 4_000, false, false);
+    static final MoveRequest BACK = new MoveRequest(true, 4_000, false, false);
 
     private static final int LONGEST_FAULT = 12_000;
 
@@ -50,23 +50,23 @@ final class Simulation {
         return leader.migration;
     }
 
-    void submit(Order order) {
-        leader.submit(order);
+    void submit(MoveRequest move) {
+        leader.submit(move);
     }
 
-    /** Runs an order until it finishes or its leader loses the term. */
-    MigrationStatus attempt(Order order) {
+    /** Runs a move until it finishes or its leader loses the term. */
+    MigrationStatus attempt(MoveRequest move) {
         network.runUntil(60_000, () -> leader.leads());
         ModelLeader current = leader;
-        current.submit(order);
+        current.submit(move);
         network.runUntil(60_000, () -> !current.leads() || !current.migration.isBusy());
         return current.migration.result();
     }
 
-    /** Repeats an order until it succeeds, like an operator. */
-    void complete(Order order) {
-        String target = order.back() ? MigrationRecord.STANDBY : MigrationRecord.ACTIVE;
-        for (int attempt = 0; !attempt(order).phase().equals(target); attempt++) {
+    /** Repeats a move until it succeeds, like an operator. */
+    void complete(MoveRequest move) {
+        String target = move.back() ? MigrationRecord.STANDBY : MigrationRecord.ACTIVE;
+        for (int attempt = 0; !attempt(move).phase().equals(target); attempt++) {
             Writes.check(attempt < 60, "the migration is stuck: " + migration().status() + consul);
             run(2_000);
         }

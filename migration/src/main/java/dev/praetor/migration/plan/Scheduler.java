@@ -7,8 +7,12 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
 
-/** The state machine's current time, timers and outgoing calls. */
-final class Agenda {
+/**
+ * Stands in for the clock and the network. The state machine queues its timers and calls here instead of sleeping or
+ * sending. Its owner takes the calls and advances the time, through {@link Migration}. Timers that are due together run
+ * in the order of their creation, so a simulation is repeatable.
+ */
+final class Scheduler {
 
     private record Timer(long due, long sequence, BooleanSupplier needed, Runnable task) {}
 
@@ -18,7 +22,7 @@ final class Agenda {
     private long now;
     private long sequence;
 
-    Agenda(long now) {
+    Scheduler(long now) {
         this.now = now;
     }
 

@@ -7,10 +7,15 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
-/** Changes the replicated record and the hold, one change at a time. */
-final class Ledger {
+/**
+ * Commits changes to the record and the hold in Praetor's cluster.
+ *
+ * <p>Changes run one at a time, in the order of the requests, and even if the requesting step has given up. Otherwise a
+ * slow hold could take effect after its release, or an old record could overwrite a newer one.
+ */
+final class MigrationStore {
 
-    /** The distance to Consul's term, which its own elections do not cover while a migration runs. */
+    /** How far a reserved term is above Consul's. Each election adds only one, so Consul does not catch up. */
     static final long TERM_STEP = 1_000;
 
     private static final long RETRY_DELAY = 200;
@@ -19,7 +24,7 @@ final class Ledger {
     private final Queue<Runnable> changes = new ArrayDeque<>();
     private MigrationRecord record;
 
-    Ledger(Scope scope, MigrationRecord record) {
+    MigrationStore(Scope scope, MigrationRecord record) {
         this.scope = scope;
         this.record = record;
     }
@@ -63,6 +68,7 @@ final class Ledger {
         });
     }
 
+    /** Starts the hold. Neither callback runs if {@code caller} has been closed by then. */
     void hold(Scope caller, Runnable next, Consumer<String> onFailure) {
         enqueue(() -> scope.change(
                 Effects::hold,

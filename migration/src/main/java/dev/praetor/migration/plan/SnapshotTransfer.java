@@ -1,7 +1,6 @@
 package dev.praetor.migration.plan;
 
 import dev.praetor.migration.raft.InstallSnapshot;
-import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.model.migration.ConsulServerLog;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,7 +12,7 @@ import java.util.function.Consumer;
  * @param servers the servers that installed it
  * @param failures describes why the others did not
  */
-record Transfer(long index, List<ConsulServerLog> servers, String failures) {
+record SnapshotTransfer(long index, List<ConsulServerLog> servers, String failures) {
 
     private static final long EXPORT_TIMEOUT = 600_000;
 
@@ -29,7 +28,7 @@ record Transfer(long index, List<ConsulServerLog> servers, String failures) {
             List<ConsulServerLog> servers,
             long term,
             long lastLog,
-            Consumer<Transfer> next) {
+            Consumer<SnapshotTransfer> next) {
         scope.call(
                 EXPORT_TIMEOUT,
                 Effects::export,
@@ -37,28 +36,21 @@ record Transfer(long index, List<ConsulServerLog> servers, String failures) {
                     long index = Math.max(state.index(), lastLog + 1);
                     InstallSnapshot request =
                             new InstallSnapshot(term, index, term, List.of(context.self()), index, state.size());
-                    Responses<RaftResponse> installs = new Responses<>();
-                    Runnable continueIfComplete = () -> {
-                        if (installs.count() == servers.size()) {
-                            next.accept(new Transfer(index, installs.servers(), installs.failures()));
-                        }
-                    };
-                    for (ConsulServerLog server : servers) {
-                        scope.call(
-                                timeout(state.size()),
-                                effects -> Responses.accepted(effects.install(server, request, state)),
-                                response -> {
+                    scope.collect(
+                            servers,
+                            timeout(state.size()),
+                            (effects, server) ->
+                                    effects.install(server, request, state).requireSuccess(),
+                            (server, installs) -> {
+                                if (installs.servers().contains(server)) {
                                     context.heartbeats().start(server, term);
-                                    installs.add(server, response);
-                                    continueIfComplete.run();
-                                },
-                                reason -> {
-                                    installs.addFailure(server, reason);
-                                    continueIfComplete.run();
-                                });
-                    }
+                                }
+                                if (installs.count() == servers.size()) {
+                                    next.accept(new SnapshotTransfer(index, installs.servers(), installs.failures()));
+                                }
+                            });
                 },
-                reason -> next.accept(new Transfer(0, List.of(), "could not export the state: " + reason)));
+                reason -> next.accept(new SnapshotTransfer(0, List.of(), "could not export the state: " + reason)));
     }
 
     /** Allows 20 seconds, plus one per megabyte. */
