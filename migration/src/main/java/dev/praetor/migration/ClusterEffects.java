@@ -8,8 +8,8 @@ import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.migration.raft.RaftServer;
 import dev.praetor.migration.standby.ConsulServers;
 import dev.praetor.migration.standby.Download;
-import dev.praetor.migration.standby.Export;
 import dev.praetor.migration.standby.LocalCluster;
+import dev.praetor.migration.standby.Replies;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
@@ -20,7 +20,6 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.module.ServerContext;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -36,13 +35,6 @@ final class ClusterEffects implements Effects {
 
     /** A backstop: the state machine has shorter timeouts, after which the call is interrupted. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
-
-    private record ExportedState(Export export, long index, long size) implements State {
-        @Override
-        public InputStream open() throws IOException {
-            return export.open();
-        }
-    }
 
     private final LocalCluster cluster;
     private final ConsulServers consul;
@@ -60,7 +52,8 @@ final class ClusterEffects implements Effects {
         this.cluster = standby.cluster();
         this.consul = standby.consul();
         this.membership = new ConsulMembership(consul, context);
-        this.self = new RaftServer(cluster.id(), cluster.address());
+        this.self =
+                new RaftServer(context.settings().nodeId(), context.settings().serverAddress());
         this.raft = new ConsulRaftClient(dialer, self);
         this.term = term;
     }
@@ -113,8 +106,7 @@ final class ClusterEffects implements Effects {
 
     @Override
     public RaftStats stats(ConsulServerLog server) throws IOException {
-        return consul.call(
-                membership.locate(server), StatusMethods.RAFT_STATS, Nothing.INSTANCE, ConsulMembership.RPC_TIMEOUT);
+        return consul.call(membership.locate(server), StatusMethods.RAFT_STATS, Nothing.INSTANCE);
     }
 
     @Override
@@ -127,10 +119,9 @@ final class ClusterEffects implements Effects {
         try {
             copying.lockInterruptibly();
         } catch (InterruptedException abandoned) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw Replies.interrupted();
         }
-        try (Download download = consul.snapshot(membership.locate(server), token, true)) {
+        try (Download download = consul.snapshot(membership.locate(server), token)) {
             if (download.index() >= minIndex) {
                 cluster.restore(term, download.archive());
             }
@@ -142,8 +133,7 @@ final class ClusterEffects implements Effects {
 
     @Override
     public State export() throws IOException {
-        Export export = cluster.export();
-        return new ExportedState(export, export.index(), export.size());
+        return cluster.export();
     }
 
     @Override

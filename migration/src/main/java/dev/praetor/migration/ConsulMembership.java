@@ -3,33 +3,20 @@ package dev.praetor.migration;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.migration.preflight.RpcPreflight;
 import dev.praetor.migration.standby.ConsulServers;
-import dev.praetor.model.acl.ACLAuthorizationResponse;
-import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
-import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.operator.RaftServer;
-import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
-import dev.praetor.model.request.QuerySourceCodec;
-import dev.praetor.protocol.AclMethods;
-import dev.praetor.protocol.Method;
-import dev.praetor.protocol.OperatorMethods;
-import dev.praetor.protocol.settings.Enrollment;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds Consul's servers, and checks that they can be taken over. Thread-safe. */
 final class ConsulMembership {
-
-    static final Duration RPC_TIMEOUT = Duration.ofSeconds(10);
 
     private final ConsulServers consul;
     private final ServerContext context;
@@ -63,19 +50,7 @@ final class ConsulMembership {
         if (servers.isEmpty()) {
             throw new IOException("no Consul server is alive in the LAN pool; join Consul's datacenter first");
         }
-        boolean enrollsInSecondary = !context.isPrimaryDatacenter()
-                && !context.settings().connect().enrollment().equals(Enrollment.NONE);
-        Optional<String> refusal = RpcPreflight.refusal(
-                context.pools(), context.datacenter(), enrollsInSecondary, token, new RpcPreflight.Calls() {
-                    @Override
-                    public <Q, R> R call(Method<Q, R> method, Q request) throws IOException {
-                        return query(servers.getFirst().rpcAddress(), method, request);
-                    }
-                });
-        if (refusal.isPresent()) {
-            throw new IOException(refusal.get());
-        }
-        rejectLaxerDefaultPolicy(servers.getFirst().rpcAddress());
+        new RpcPreflight(context, consul, servers.getFirst().rpcAddress(), token).check();
         for (ServerMember server : servers) {
             if (peers(server.rpcAddress(), token)
                     .noneMatch(peer -> peer.id().equals(context.settings().nodeId()))) {
@@ -88,25 +63,6 @@ final class ConsulMembership {
                 .toList();
     }
 
-    /** No RPC reports Consul's default policy, so this tests whether the anonymous token may write anything. */
-    private void rejectLaxerDefaultPolicy(ServerAddress server) throws IOException {
-        if (!context.settings().acl().enabled() || !context.settings().acl().allowByDefault()) {
-            return;
-        }
-        List<ACLAuthorizationRequest> writes = Stream.of(
-                        "agent", "event", "key", "keyring", "node", "operator", "query", "service", "session")
-                .map(resource ->
-                        new ACLAuthorizationRequest(resource, context.settings().nodeId(), "write"))
-                .toList();
-        var anonymous =
-                new RemoteACLAuthorizationRequest(context.datacenter(), writes, new QueryOptionsBuilder().build());
-        if (query(server, AclMethods.AUTHORIZE, anonymous).stream().noneMatch(ACLAuthorizationResponse::allow)) {
-            throw new IOException(
-                    "acl.default_policy is \"allow\" on " + context.settings().nodeName()
-                            + ", but Consul denies anonymous writes; set it to \"deny\" on every standby");
-        }
-    }
-
     /** Returns the IDs of the voters in a server's own configuration. Blocks. */
     Set<String> voters(ServerAddress server, String token) throws IOException {
         return peers(server, token)
@@ -116,24 +72,11 @@ final class ConsulMembership {
     }
 
     private Stream<RaftServer> peers(ServerAddress server, String token) throws IOException {
-        DCSpecificRequest request = new DCSpecificRequest(
-                context.datacenter(),
-                null,
-                QuerySourceCodec.ZERO,
-                "",
-                new QueryOptionsBuilder().token(token).allowStale(true).build());
-        List<RaftServer> peers =
-                query(server, OperatorMethods.RAFT_GET_CONFIGURATION, request).servers();
-        return peers == null ? Stream.empty() : peers.stream();
-    }
-
-    private <Q, R> R query(ServerAddress server, Method<Q, R> method, Q request) throws IOException {
-        try {
-            return consul.call(server, method, request, RPC_TIMEOUT);
-        } catch (IOException failure) {
-            throw new IOException(
-                    method.name() + " failed on " + server.nodeName() + ": " + failure.getMessage(), failure);
-        }
+        return consul
+                .peers(
+                        server,
+                        new QueryOptionsBuilder().token(token).allowStale(true).build())
+                .stream();
     }
 
     private List<ServerMember> alive() {

@@ -1,5 +1,6 @@
 package dev.praetor.migration;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -24,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds one term's state machine with time and outcomes, and performs each of its calls on a virtual thread. All state is
- * guarded by this object's lock, under which nothing blocks.
+ * Feeds one term's state machine with time and outcomes, and performs each of its calls on a virtual thread.
+ * Thread-safe; nothing blocks under its lock.
  */
 final class MigrationDriver {
 
@@ -35,12 +36,25 @@ final class MigrationDriver {
     private final Clock clock;
     private final Timers timers;
     private final long origin;
+
+    @GuardedBy("this")
     private final Migration migration;
+
+    @GuardedBy("this")
     private final Map<Call<?>, Thread> running = new HashMap<>();
+
     private final Map<Object, PendingReply<MigrationStatus>> waiters = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
     private Timers.Timeout timer = () -> {};
+
+    @GuardedBy("this")
     private String loggedStep = "";
+
+    @GuardedBy("this")
     private String loggedError = "";
+
+    @GuardedBy("this")
     private boolean closed;
 
     MigrationDriver(ClusterEffects effects, Clock clock, Timers timers) {
@@ -98,6 +112,7 @@ final class MigrationDriver {
         }
     }
 
+    @GuardedBy("this")
     private void dispatch() {
         MigrationStatus result = migration.result();
         log(result);
@@ -125,6 +140,7 @@ final class MigrationDriver {
         }
     }
 
+    @GuardedBy("this")
     private <R> void perform(Call<R> call) {
         running.put(call, start(() -> complete(call, call.perform(effects))));
     }
@@ -144,6 +160,7 @@ final class MigrationDriver {
         return new MigrationStatus(status.phase(), status.pauseMs(), servers, status.step(), status.error());
     }
 
+    @GuardedBy("this")
     private void log(MigrationStatus status) {
         if (!status.step().equals(loggedStep) && !status.step().isEmpty()) {
             LOG.atInfo().addKeyValue("step", status.step()).log("started migration step");

@@ -1,70 +1,92 @@
 package dev.praetor.migration.preflight;
 
 import dev.praetor.gossip.Pool;
-import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.migration.standby.ConsulServers;
+import dev.praetor.model.acl.ACLAuthorizationResponse;
+import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
+import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.config.ConfigEntryQuery;
 import dev.praetor.model.config.entry.MeshConfigEntry;
+import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.IndexedFederationStates;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.FederationMethods;
-import dev.praetor.protocol.Method;
-import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.settings.Enrollment;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.module.ServerContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the {@link Preflight} checks on a Praetor server. The rehearsal checks the snapshot. */
-public final class RpcPreflight {
-
-    /** Makes a blocking call to a Consul server. A server's error must be among the causes of the exception. */
-    public interface Calls {
-        <Q, R> R call(Method<Q, R> method, Q request) throws IOException;
-    }
-
-    private RpcPreflight() {}
+/**
+ * Runs the {@link Preflight} checks on a Praetor server. The rehearsal checks the snapshot.
+ *
+ * @param server the Consul server to query
+ * @param token the operator's token
+ */
+public record RpcPreflight(ServerContext context, ConsulServers consul, ServerAddress server, String token) {
 
     /**
-     * Returns why the datacenter cannot be taken over, if it cannot.
+     * Blocks until the checks have passed.
      *
-     * @param enrollsInSecondary whether this is a secondary datacenter with auto-encrypt or auto-config
-     * @throws IOException if a check cannot run
+     * @throws IOException if the datacenter cannot be taken over, or a check cannot run
      */
-    public static Optional<String> refusal(
-            Pools pools, String datacenter, boolean enrollsInSecondary, String token, Calls consul) throws IOException {
-        List<LanAgent> agents = members(pools.lan());
+    public void check() throws IOException {
+        List<LanAgent> agents = members(context.pools().lan());
         // Another release may not understand the calls.
-        Optional<String> version = Preflight.refusal(List.of(Preflight.version(agents, members(pools.wan()))));
-        if (version.isPresent()) {
-            return version;
-        }
-        DCSpecificRequest request = new DCSpecificRequest(
-                datacenter,
-                null,
-                QuerySourceCodec.ZERO,
-                "",
-                new QueryOptionsBuilder().token(token).build());
-        String provider = caProvider(consul, request);
-        return Preflight.refusal(List.of(
-                Preflight.servers(
-                        agents,
-                        orEmpty(consul.call(OperatorMethods.RAFT_GET_CONFIGURATION, request)
-                                .servers())),
+        require(Preflight.version(agents, members(context.pools().wan())));
+        QueryOptions options = new QueryOptionsBuilder().token(token).build();
+        var request = new DCSpecificRequest(context.datacenter(), null, QuerySourceCodec.ZERO, "", options);
+        String provider = caProvider(request);
+        boolean enrollsInSecondary = !context.isPrimaryDatacenter()
+                && !context.settings().connect().enrollment().equals(Enrollment.NONE);
+        require(
+                Preflight.servers(agents, consul.peers(server, options)),
                 Preflight.standbys(agents),
                 Preflight.ca(provider),
-                Preflight.topology(
-                        peersThroughGateways(consul, request), enrollsInSecondary && provider.equals("consul")),
-                Preflight.federation(gatewayMeta(consul.call(FederationMethods.LIST, request)))));
+                Preflight.topology(peersThroughGateways(options), enrollsInSecondary && provider.equals("consul")),
+                Preflight.federation(gatewayMeta(consul.query(server, FederationMethods.LIST, request))));
+        rejectLaxerDefaultPolicy();
+    }
+
+    private static void require(Finding... findings) throws IOException {
+        Optional<String> refusal = Preflight.refusal(List.of(findings));
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
+    }
+
+    /** No RPC reports Consul's default policy, so this tests whether the anonymous token may write anything. */
+    private void rejectLaxerDefaultPolicy() throws IOException {
+        if (!context.settings().acl().enabled() || !context.settings().acl().allowByDefault()) {
+            return;
+        }
+        List<ACLAuthorizationRequest> writes = Stream.of(
+                        "agent", "event", "key", "keyring", "node", "operator", "query", "service", "session")
+                .map(resource ->
+                        new ACLAuthorizationRequest(resource, context.settings().nodeId(), "write"))
+                .toList();
+        var anonymous =
+                new RemoteACLAuthorizationRequest(context.datacenter(), writes, new QueryOptionsBuilder().build());
+        if (consul.query(server, AclMethods.AUTHORIZE, anonymous).stream().noneMatch(ACLAuthorizationResponse::allow)) {
+            throw new IOException(
+                    "acl.default_policy is \"allow\" on " + context.settings().nodeName()
+                            + ", but Consul denies anonymous writes; set it to \"deny\" on every standby");
+        }
     }
 
     private static List<LanAgent> members(@Nullable Pool pool) {
@@ -75,16 +97,17 @@ public final class RpcPreflight {
                         .toList();
     }
 
-    private static boolean peersThroughGateways(Calls consul, DCSpecificRequest request) throws IOException {
-        ConfigEntryQuery query = new ConfigEntryQuery("mesh", "mesh", request.datacenter(), request.options());
-        return consul.call(ConfigMethods.GET, query).entry() instanceof MeshConfigEntry mesh
+    private boolean peersThroughGateways(QueryOptions options) throws IOException {
+        ConfigEntryQuery query = new ConfigEntryQuery("mesh", "mesh", context.datacenter(), options);
+        return consul.query(server, ConfigMethods.GET, query).entry() instanceof MeshConfigEntry mesh
                 && mesh.peering() != null
                 && mesh.peering().peerThroughMeshGateways();
     }
 
-    private static String caProvider(Calls consul, DCSpecificRequest request) throws IOException {
+    private String caProvider(DCSpecificRequest request) throws IOException {
         try {
-            return consul.call(ConnectCaMethods.CONFIGURATION_GET, request).provider();
+            return consul.query(server, ConnectCaMethods.CONFIGURATION_GET, request)
+                    .provider();
         } catch (IOException failure) {
             if (ErrorCode.of(failure) == ErrorCode.MESH_DISABLED) {
                 return "";

@@ -44,7 +44,7 @@ public final class Warnings {
         if (builtInSecondary) {
             found.add(Finding.warn(
                     "mesh",
-                    "Praetor rejects the certificates that Consul's built-in CA issues in a secondary" + " datacenter",
+                    "Praetor rejects the certificates that Consul's built-in CA issues in a secondary datacenter",
                     "Keep the primary reachable, and afterward restart built-in proxies"));
         }
         return combine(found, Finding.ok("mesh", "The service mesh needs no changes"));

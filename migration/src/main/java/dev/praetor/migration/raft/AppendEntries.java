@@ -18,7 +18,11 @@ public record AppendEntries(
         return new AppendEntries(0, 0, 0, 0, 0, List.of());
     }
 
-    /** Makes the receiver a follower. Unlike a heartbeat, it is ordered after the appends of the receiver's main loop. */
+    /**
+     * Makes the receiver a follower. Consul handles a heartbeat beside its main loop, where a deposed leader may still
+     * be appending. Setting {@code prevLogTerm} sends this message through that loop, so the log is final when it
+     * responds.
+     */
     public static AppendEntries fence(long term) {
         return new AppendEntries(term, 0, 1, 0, 0, List.of());
     }

@@ -1,5 +1,6 @@
 package dev.praetor.migration.raft;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.client.Dialer;
 import java.io.IOException;
@@ -26,9 +27,13 @@ public final class ConsulRaftClient implements AutoCloseable {
     private final Dialer dialer;
     private final RaftServer self;
 
-    // Guarded by this object's lock.
+    @GuardedBy("this")
     private final Map<ServerAddress, Deque<RaftConnection>> idle = new HashMap<>();
+
+    @GuardedBy("this")
     private final Set<RaftConnection> busy = new HashSet<>();
+
+    @GuardedBy("this")
     private boolean closed;
 
     /** Creates a client whose requests name {@code self} as the leader. */

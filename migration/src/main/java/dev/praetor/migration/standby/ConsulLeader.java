@@ -1,5 +1,6 @@
 package dev.praetor.migration.standby;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.Clock;
 import dev.praetor.gossip.cluster.PraetorTag;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds Consul's leader. Only a server that names itself counts: a follower may still take Praetor for its leader, and
- * would send a relayed request back. This object's lock guards the state.
+ * would send a relayed request back. Thread-safe.
  */
 final class ConsulLeader {
     private static final Duration CONFIRM_INTERVAL = Duration.ofSeconds(1);
@@ -31,13 +32,21 @@ final class ConsulLeader {
     private final LanServers servers;
     private final PeerClient client;
     private final Clock clock;
+
+    @GuardedBy("this")
     private final Set<ServerAddress> polling = new HashSet<>();
+
+    @GuardedBy("this")
     private @Nullable ServerAddress leader;
 
     /** Serves stale reads: the last leader or, after that has failed, any server that responds. */
+    @GuardedBy("this")
     private @Nullable ServerAddress reachable;
 
+    @GuardedBy("this")
     private long polledNanos;
+
+    @GuardedBy("this")
     private int generation;
 
     ConsulLeader(LanServers servers, CallClient client, Clock clock) {

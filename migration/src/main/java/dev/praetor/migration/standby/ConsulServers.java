@@ -2,9 +2,14 @@ package dev.praetor.migration.standby;
 
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.model.operator.RaftServer;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.model.snapshot.SnapshotRequestBuilder;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.OperatorMethods;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.SnapshotExchange;
@@ -19,6 +24,8 @@ import java.util.Objects;
 
 /** The Consul servers of this datacenter. Calls block and are never retried. Thread-safe. */
 public final class ConsulServers {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     private final String datacenter;
     private final Pool lan;
     private final ServerLinks links;
@@ -41,16 +48,33 @@ public final class ConsulServers {
                 .toList();
     }
 
-    public <Q, R> R call(ServerAddress server, Method<Q, R> method, Q request, Duration timeout) throws IOException {
-        return Replies.await(client.call(server, method, request, timeout));
+    public <Q, R> R call(ServerAddress server, Method<Q, R> method, Q request) throws IOException {
+        return Replies.await(client.call(server, method, request, TIMEOUT));
     }
 
-    /** Requests a snapshot, and returns once the server has taken it. */
-    public Download snapshot(ServerAddress server, String token, boolean stale) throws IOException {
+    /** Like {@link #call}, but an error names the method and the server. The server's own error is its cause. */
+    public <Q, R> R query(ServerAddress server, Method<Q, R> method, Q request) throws IOException {
+        try {
+            return call(server, method, request);
+        } catch (IOException failure) {
+            throw new IOException(
+                    method.name() + " failed on " + server.nodeName() + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    /** Returns the Raft peers: the server's own list if {@code options} allows stale reads, or else the leader's. */
+    public List<RaftServer> peers(ServerAddress server, QueryOptions options) throws IOException {
+        var request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options);
+        return Objects.requireNonNullElse(
+                query(server, OperatorMethods.RAFT_GET_CONFIGURATION, request).servers(), List.of());
+    }
+
+    /** Requests a snapshot of the server's own state, and returns once the server has taken it. */
+    public Download snapshot(ServerAddress server, String token) throws IOException {
         SnapshotRequest request = new SnapshotRequestBuilder()
                 .datacenter(datacenter)
                 .token(token)
-                .allowStale(stale)
+                .allowStale(true)
                 .build();
         SnapshotExchange exchange;
         try {
@@ -60,12 +84,8 @@ public final class ConsulServers {
         }
         try {
             SnapshotMessages.writeRequest(exchange, request, SnapshotRequest.SAVE);
-            if (stale) {
-                // Only a server that forwards the request reads to its end. Unread bytes would reset the connection.
-                exchange.output().flush();
-            } else {
-                exchange.output().close();
-            }
+            // No half-close: the server would not read the end of the stream, and unread bytes reset the connection.
+            exchange.output().flush();
             return new Download(SnapshotMessages.readResponse(exchange).index(), exchange);
         } catch (IOException | RuntimeException failure) {
             exchange.close();

@@ -1,8 +1,8 @@
 package dev.praetor.migration.standby;
 
+import dev.praetor.migration.plan.Effects;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.snapshot.StateStreamWriter;
-import dev.praetor.state.snapshot.archive.ArchiveWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,18 +17,16 @@ import org.slf4j.LoggerFactory;
  *
  * @param size the length of the stream in bytes
  */
-public record Export(StateSnapshot state, long size) {
+public record Export(StateSnapshot state, long size) implements Effects.State {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
 
-    static Export of(StateSnapshot state) throws IOException {
-        return new Export(state, ArchiveWriter.size(out -> StateStreamWriter.write(state, out)));
-    }
-
+    @Override
     public long index() {
         return StateStreamWriter.index(state);
     }
 
     /** Serializes the state as it is read. The caller must close the stream, which ends early after an error. */
+    @Override
     public InputStream open() throws IOException {
         Pipe pipe = Pipe.open();
         Thread.ofVirtual().name("migration-export").start(() -> {

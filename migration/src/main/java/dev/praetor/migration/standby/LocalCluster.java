@@ -13,11 +13,14 @@ import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.snapshot.RestoreProposals;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.snapshot.RestoreSteps;
+import dev.praetor.state.snapshot.StateStreamWriter;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
+import dev.praetor.state.snapshot.archive.ArchiveWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -45,16 +48,6 @@ public final class LocalCluster {
         this.requests = requests;
         this.barrier = barrier;
         this.refresh = refresh;
-    }
-
-    /** Returns this server's node ID. */
-    public String id() {
-        return context.settings().nodeId();
-    }
-
-    /** Returns this server's {@code ip:port}. */
-    public String address() {
-        return context.settings().serverAddress();
     }
 
     public MigrationRecord record() {
@@ -107,7 +100,8 @@ public final class LocalCluster {
 
     /** Serializes the current state once, to measure it. */
     public Export export() throws IOException {
-        return Export.of(consensus.snapshot());
+        StateSnapshot state = consensus.snapshot();
+        return new Export(state, ArchiveWriter.size(out -> StateStreamWriter.write(state, out)));
     }
 
     private void update(long term, MigrationUpdate update) throws IOException {

@@ -8,7 +8,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /** Lets the coordinator's virtual threads wait for replies. */
-final class Replies {
+public final class Replies {
     private Replies() {}
 
     /** An interrupt cancels the reply. */
@@ -26,7 +26,8 @@ final class Replies {
         }
     }
 
-    static InterruptedIOException interrupted() {
+    /** Restores the thread's interrupt status, and returns the exception to throw. */
+    public static InterruptedIOException interrupted() {
         Thread.currentThread().interrupt();
         return new InterruptedIOException("interrupted");
     }

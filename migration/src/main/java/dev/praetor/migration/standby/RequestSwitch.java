@@ -1,5 +1,6 @@
 package dev.praetor.migration.standby;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Outcome;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Sends each request to the cluster that has the current state, or holds it. When the other cluster takes over, reads
  * in progress start again there. A write is repeated only after an attempt that had no effect.
  *
- * <p>This object's lock guards its state and that of its calls, and is not held while an attempt or a reply runs.
+ * <p>Thread-safe. The lock also guards the fields of each call, and is not held while an attempt or a reply runs.
  */
 final class RequestSwitch {
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
@@ -36,8 +37,13 @@ final class RequestSwitch {
     private final Executor executor;
     private final CallTimes times;
     private final HeapPool memory;
+
+    @GuardedBy("this")
     private final Set<Call<?>> calls = new LinkedHashSet<>();
+
     private volatile Route route = Route.INITIAL;
+
+    @GuardedBy("this")
     private int runningWrites;
 
     @FunctionalInterface
@@ -182,6 +188,7 @@ final class RequestSwitch {
         }
     }
 
+    @GuardedBy("this")
     private void endAttempt(Call<?> call) {
         if (call.running != null && call.kind == CallKind.WRITE && --runningWrites == 0) {
             notifyAll();
@@ -190,6 +197,7 @@ final class RequestSwitch {
         call.delayed = true;
     }
 
+    @GuardedBy("this")
     private boolean remove(Call<?> call) {
         call.cancelTimer();
         boolean removed = calls.remove(call);

@@ -1,5 +1,6 @@
 package dev.praetor.migration.standby;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
@@ -10,9 +11,12 @@ import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.state.command.Command;
 
-/** Stops admitting commands, and waits for those in flight. This object's lock guards the state. */
+/** Stops admitting commands, and waits for those in flight. Thread-safe. */
 final class WriteBarrier extends ForwardingConsensus {
+    @GuardedBy("this")
     private long closedTerm;
+
+    @GuardedBy("this")
     private int inFlight;
 
     WriteBarrier(Consensus raft) {
