@@ -1,11 +1,15 @@
 package dev.praetor.agent.config.key;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.build.GeneratedFile;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** Generates the settings reference from the declarations. */
 class SettingsPageTest {
+
+    private static final String PAGE = "docs/reference/settings.md";
 
     @Test
     void pageIsCurrent() throws IOException {
@@ -35,7 +41,40 @@ class SettingsPageTest {
                 page.append(cells(code(key), code(key.replacement())));
             }
         }
-        GeneratedFile.check("docs/reference/settings.md", page.toString());
+        GeneratedFile.check(PAGE, page.toString());
+    }
+
+    @Test
+    void pageListsExactlyTheSettingsThatConsulLacks() throws IOException {
+        List<String> inConsul;
+        try (InputStream names = requireNonNull(getClass().getResourceAsStream("consul-settings.txt"))) {
+            inConsul = new String(names.readAllBytes(), UTF_8).lines().toList();
+        }
+        List<String> listed = listedAsLacking();
+        List<String> supported = AllKeys.SUPPORTED.stream()
+                .flatMap(group -> group.keys().stream())
+                .map(key -> key.name().replaceFirst("^tls\\.\\w+", "tls.*"))
+                .toList();
+
+        assertThat(supported)
+                .as("settings that must be either in consul-settings.txt or under \"Settings that Consul lacks\"")
+                .allMatch(name -> inConsul.contains(name) != listed.stream().anyMatch(entry -> covers(entry, name)));
+        assertThat(listed).allMatch(entry -> supported.stream().anyMatch(name -> covers(entry, name)));
+    }
+
+    private static List<String> listedAsLacking() throws IOException {
+        return Files.readString(GeneratedFile.root().resolve(PAGE))
+                .lines()
+                .dropWhile(line -> !line.equals("## Settings that Consul lacks"))
+                .dropWhile(line -> !line.startsWith("| `"))
+                .takeWhile(line -> line.startsWith("| `"))
+                .flatMap(row -> Stream.of(row.substring(2, row.indexOf(" |")).split(", ", -1)))
+                .map(name -> name.replace("`", ""))
+                .toList();
+    }
+
+    private static boolean covers(String blockOrSetting, String name) {
+        return name.equals(blockOrSetting) || name.startsWith(blockOrSetting + ".");
     }
 
     @Test
