@@ -1,7 +1,6 @@
 package dev.praetor.agent.config;
 
 import dev.praetor.agent.config.key.AclKeys;
-import dev.praetor.agent.config.key.LegacyKeys;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.protocol.auth.RemoteSettings;
 import java.time.Duration;
@@ -66,18 +65,14 @@ public record AclConfig(
 
     static AclConfig of(Settings settings) {
         return new AclConfig(
-                settings.getOrDefault(
-                        AclKeys.ENABLED,
-                        !settings.get(LegacyKeys.ACL_DATACENTER).isEmpty()),
+                settings.get(AclKeys.ENABLED),
                 settings.get(AclKeys.DEFAULT_POLICY).equals("allow"),
                 settings.get(AclKeys.DOWN_POLICY),
                 settings.get(AclKeys.TOKEN_TTL),
                 settings.get(AclKeys.POLICY_TTL),
                 settings.get(AclKeys.ROLE_TTL),
                 settings.get(AclKeys.ENABLE_KEY_LIST_POLICY),
-                settings.getOrDefault(
-                        AclKeys.ENABLE_TOKEN_REPLICATION,
-                        !settings.get(LegacyKeys.ACL_REPLICATION_TOKEN).isEmpty()),
+                settings.get(AclKeys.ENABLE_TOKEN_REPLICATION),
                 settings.get(AclKeys.ENABLE_TOKEN_PERSISTENCE),
                 new Tokens(
                         settings.get(AclKeys.DEFAULT_TOKEN),

@@ -1,10 +1,10 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.AllKeys;
 import dev.praetor.agent.config.key.AuditKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.LegacyKeys;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +33,22 @@ final class DeprecatedKeys {
             if (!LegacyKeys.RENAMED_UI.keys().contains(old)) {
                 warnings.add(warning(old));
             }
-            Map<String, Object> copy = nested(current.name().split("\\."), 0, value);
+            Map<String, Object> copy = Settings.with(Map.of(), current.name(), value);
             // A deprecated list is appended to the current one.
             out = value instanceof List<?> ? Merge.of(out, copy) : Merge.of(copy, out);
         }
+        out = enableByDefault(out, AclKeys.ENABLED, LegacyKeys.ACL_DATACENTER);
+        out = enableByDefault(out, AclKeys.ENABLE_TOKEN_REPLICATION, LegacyKeys.ACL_REPLICATION_TOKEN);
         if (settings.has(LegacyKeys.PREFER_SERVER_CIPHER_SUITES)) {
             warnings.add("The 'tls_prefer_server_cipher_suites' field is deprecated and will be ignored.");
         }
         return out;
+    }
+
+    /** A deprecated key that is not empty turns its feature on, unless the configuration turns the feature off. */
+    private static Map<String, Object> enableByDefault(Map<String, Object> tree, Key<Boolean> feature, Key<String> old) {
+        Settings settings = new Settings(tree);
+        return settings.get(old).isEmpty() || settings.has(feature) ? tree : Settings.with(tree, feature.name(), true);
     }
 
     /** Warns about deprecated keys that have no replacement. These warnings come first. */
@@ -80,9 +88,4 @@ final class DeprecatedKeys {
         return "The '" + old + "' field is deprecated. Use the '" + old.replacement() + "' field instead.";
     }
 
-    private static Map<String, Object> nested(String[] path, int depth, Object value) {
-        Map<String, Object> out = new LinkedHashMap<>();
-        out.put(path[depth], depth == path.length - 1 ? value : nested(path, depth + 1, value));
-        return out;
-    }
 }

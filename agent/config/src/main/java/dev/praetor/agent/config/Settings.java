@@ -71,7 +71,8 @@ public final class Settings {
         return new Settings(with(tree, key.name(), value), dev);
     }
 
-    private static Map<String, Object> with(Map<String, Object> block, String path, @Nullable Object value) {
+    /** Returns a copy of a tree with another value, or none, at a dotted path. */
+    static Map<String, Object> with(Map<String, Object> block, String path, @Nullable Object value) {
         Map<String, Object> copy = new TreeMap<>(block);
         int dot = path.indexOf('.');
         if (dot >= 0) {

@@ -96,4 +96,19 @@ class DebugConfigTest {
                 .contains("http://joe:hidden@127.0.0.1:1/?token=hidden\\u0026a=b")
                 .contains("\"ask\",\"--password\",\"hidden\"");
     }
+
+    @Test
+    void showsTheFeaturesThatDeprecatedKeysEnable() throws ConfigException {
+        String deprecated = "acl_datacenter = \"dc1\" acl_replication_token = \"secret\"";
+        RuntimeConfig implied = ConfigFixture.dev(deprecated);
+        RuntimeConfig disabled = ConfigFixture.dev(deprecated, "acl { enabled = false } enable_acl_replication = false");
+
+        assertThat(flatten(DebugConfig.of(implied, "id")))
+                .containsEntry("ACLsEnabled", "true")
+                .containsEntry("ACLTokenReplication", "true");
+        assertThat(ComparedSettings.of(implied)).containsEntry("acl.enabled", "true");
+        assertThat(flatten(DebugConfig.of(disabled, "id")))
+                .containsEntry("ACLsEnabled", "false")
+                .containsEntry("ACLTokenReplication", "false");
+    }
 }
