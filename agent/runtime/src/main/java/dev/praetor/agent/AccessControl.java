@@ -6,6 +6,7 @@ import dev.praetor.agent.acl.InProcessPermissions;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.acl.RecoveryToken;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.telemetry.AclTelemetry;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
@@ -22,8 +23,8 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
     /** Loads the configured tokens. */
     static AccessControl install(RuntimeConfig config, Metrics metrics, Lifecycle lifecycle) {
         AgentTokens tokens = new AgentTokens(config.node().dataDirectory());
-        tokens.load(config.acl());
-        lifecycle.onReload(changed -> tokens.load(changed.acl()));
+        tokens.load(config.settings());
+        lifecycle.onReload(changed -> tokens.load(changed.settings()));
         return new AccessControl(
                 config, tokens, new RecoveryToken(tokens, config.node().name()), new AclTelemetry(metrics));
     }
@@ -38,7 +39,7 @@ record AccessControl(RuntimeConfig config, AgentTokens tokens, RecoveryToken rec
                     ? Reply.of(recoveryPermissions)
                     : core.get().then(started -> started.permissions().of(token));
         };
-        return config.acl().enabled() ? permissions : LocalPermissions.OFF;
+        return config.get(AclKeys.ENABLED) ? permissions : LocalPermissions.OFF;
     }
 
     /** Wraps the token resolver of this agent's server. */

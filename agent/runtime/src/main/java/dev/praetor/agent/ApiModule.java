@@ -4,10 +4,13 @@ import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
+import dev.praetor.agent.config.key.DnsKeys;
+import dev.praetor.agent.config.key.HttpKeys;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.http.events.EventStreams;
@@ -31,8 +34,8 @@ record ApiModule(Api api, AclGuard guard, AgentCache cache, LiveSettings setting
 
     static ApiModule install(AgentContext agent, UserEvents events) {
         RuntimeConfig config = agent.config;
-        LiveSettings settings = new LiveSettings(HttpSettingsFactory.from(config));
-        agent.lifecycle.onReload(changed -> settings.replace(HttpSettingsFactory.from(config, changed)));
+        LiveSettings settings = new LiveSettings(HttpSettings.of(config, config));
+        agent.lifecycle.onReload(changed -> settings.replace(HttpSettings.of(config, changed)));
         AgentCache cache = installCache(agent);
         String node = config.node().name();
         Api api = new Api(agent.router, cache, settings, config.node().datacenter(), node, agent.tokens::ofRequests);
@@ -44,10 +47,15 @@ record ApiModule(Api api, AclGuard guard, AgentCache cache, LiveSettings setting
         SnapshotEndpoint.register(routes, api, new DeferredCore(agent.core));
         EventEndpoints.register(routes, api, events, guard);
         ProfileRoutes.register(
-                routes, () -> agent.current().http().enableDebug(), guard, agent.blocking, agent.timers, agent.clock);
+                routes,
+                () -> agent.current().get(HttpKeys.ENABLE_DEBUG),
+                guard,
+                agent.blocking,
+                agent.timers,
+                agent.clock);
 
         Supplier<UiConfig> ui = () -> config.ui().reloadedTo(agent.current().ui());
-        List<String> domains = List.of(config.dns().domain(), config.dns().altDomain());
+        List<String> domains = List.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN));
         UiEndpoints.register(routes, api, ui, agent.blocking, guard, domains);
         WebUi.register(routes, config, ui, settings, agent.blocking);
         return new ApiModule(api, guard, cache, settings);

@@ -77,7 +77,7 @@ record ClientCore(
         CallTimes times = new CallTimes(
                 () -> agent.current().consensus().rpcClientTimeout(),
                 config.consensus().rpcHoldTimeout(),
-                config.http().queryTimes());
+                config.queryTimes());
         LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, agent.blocking, random);
         ServerRebalancer rebalancer =
                 new ServerRebalancer(() -> List.of(servers), new PeerClient(connectionPool), timers, random);
@@ -94,7 +94,7 @@ record ClientCore(
                         dialer,
                         servers,
                         config.node().datacenter(),
-                        config.http().queryTimes(),
+                        config.queryTimes(),
                         timers,
                         random,
                         GrpcTelemetry.ofClient(agent.metrics))
@@ -109,7 +109,7 @@ record ClientCore(
                 streamed,
                 new SnapshotClient(servers, new SnapshotDialer(dialer)::open, agent.blocking),
                 new RemoteTokenResolver(
-                        config.acl().remote(),
+                        config.remoteAcls(),
                         new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, agent.blocking),
                         () -> AclLookup.EMPTY,
                         agent.access.observer(),

@@ -7,7 +7,6 @@ import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.dns.DnsSettings;
-import dev.praetor.agent.dns.DnsSettingsFactory;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.start.StartException;
@@ -47,15 +46,11 @@ final class DnsPort {
         return server;
     }
 
-    /** Blocks while resolving recursor host names. The domains and the datacenter are not reloadable. */
+    /** Blocks while resolving recursor host names. */
     static DnsSettings settings(RuntimeConfig startup, RuntimeConfig changed, String errorPrefix)
             throws StartException {
         try {
-            return DnsSettingsFactory.from(
-                    changed.dns(),
-                    startup.dns(),
-                    startup.node().datacenter(),
-                    changed.http().translateWanAddresses());
+            return DnsSettings.of(startup, changed);
         } catch (ConfigException e) {
             throw new StartException(errorPrefix + e.text());
         }

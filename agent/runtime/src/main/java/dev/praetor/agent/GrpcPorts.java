@@ -4,6 +4,7 @@ import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.HttpKeys;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.grpc.DnsQuery;
@@ -81,8 +82,8 @@ final class GrpcPorts {
             throws StartException {
         for (String address : addresses) {
             if (server == null) {
-                server = new GrpcServer(
-                        http.loops(), this::service, () -> config.http().httpsHandshakeTimeout());
+                server =
+                        new GrpcServer(http.loops(), this::service, () -> config.get(HttpKeys.HTTPS_HANDSHAKE_TIMEOUT));
                 server.acceptPeers(this::peerAcceptor);
             }
             boolean unix = address.startsWith(UNIX);
@@ -137,8 +138,8 @@ final class GrpcPorts {
 
     private GrpcLimits limits() {
         GrpcLimits defaults = GrpcLimits.DEFAULT;
-        int httpConnections = config.http().maxConnectionsPerClient();
-        Duration handshake = config.http().httpsHandshakeTimeout();
+        int httpConnections = config.get(HttpKeys.MAX_CONNS_PER_CLIENT);
+        Duration handshake = config.get(HttpKeys.HTTPS_HANDSHAKE_TIMEOUT);
         return defaults.withTimeouts(
                         defaults.stallTimeout(),
                         config.settings().get(RpcKeys.GRPC_KEEPALIVE_INTERVAL),

@@ -5,6 +5,7 @@ import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.audit.AuditLog;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.http.HttpServer;
 import dev.praetor.agent.http.LiveSettings;
@@ -44,9 +45,9 @@ final class HttpListeners {
     private HttpListeners(HttpServer server, RuntimeConfig config, Supplier<ServerTls> tls) {
         this.server = server;
         this.owner = new UnixSocketFile(
-                config.unixSockets().user(),
-                config.unixSockets().group(),
-                config.unixSockets().mode());
+                config.get(NetworkKeys.UNIX_SOCKETS_USER),
+                config.get(NetworkKeys.UNIX_SOCKETS_GROUP),
+                config.get(NetworkKeys.UNIX_SOCKETS_MODE));
         this.tls = tls;
     }
 

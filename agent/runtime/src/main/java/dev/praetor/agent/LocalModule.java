@@ -4,8 +4,8 @@ import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.cluster.ServerArrivals;
-import dev.praetor.agent.config.ChecksConfig;
 import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
@@ -34,19 +34,22 @@ final class LocalModule {
         ClusterApi cluster = AgentlessApiModule.install(agent, http.api());
         AgentRoutes.registerLocal(agent.routes, local.api(cluster, http.guard()));
         agent.lifecycle.onStart(
-                Start.DEFINITIONS, () -> define(() -> local.configure(agent.config.services(), agent.config.checks())));
+                Start.DEFINITIONS,
+                () -> define(() ->
+                        local.configure(agent.config.get(ServiceKeys.SERVICES), agent.config.get(ServiceKeys.CHECKS))));
         agent.lifecycle.onStart(Start.SYNC, () -> {
             agent.pools().lanEvents().add(new ServerArrivals(local::serverFound));
             agent.pools().lanEvents().add(new RemovalListener(agent.node().name(), local::onRemovalGossip));
             local.start();
         });
         agent.lifecycle.commitReloadWith(changed -> {
-            ChecksConfig rules = changed.checkRules();
-            ScriptPermission scripts = new ScriptPermission(rules.scripts(), rules.localScripts());
-            define(() -> local.reconfigure(changed.services(), changed.checks(), scripts));
+            ScriptPermission scripts = new ScriptPermission(
+                    changed.get(ServiceKeys.ENABLE_SCRIPT_CHECKS), changed.get(ServiceKeys.ENABLE_LOCAL_SCRIPT_CHECKS));
+            define(() ->
+                    local.reconfigure(changed.get(ServiceKeys.SERVICES), changed.get(ServiceKeys.CHECKS), scripts));
             return () -> {
                 local.node(agent.node());
-                local.discardOutput(rules.discardOutput());
+                local.discardOutput(changed.get(ServiceKeys.DISCARD_CHECK_OUTPUT));
             };
         });
         agent.lifecycle.onStop(Stop.JOBS, local::close);
@@ -55,20 +58,21 @@ final class LocalModule {
     }
 
     private static LocalComponents create(AgentContext agent) {
-        ChecksConfig checks = agent.config.checkRules();
         return new LocalComponents(
                 agent.node(),
                 agent.localState,
                 new CheckSettings(
-                        checks.scripts(),
-                        checks.localScripts(),
-                        checks.outputMaxSize(),
-                        checks.discardOutput(),
-                        TestSpeedup.shorten(checks.deregisterIntervalMinimum()),
-                        TestSpeedup.shorten(checks.reapInterval()),
+                        agent.config.get(ServiceKeys.ENABLE_SCRIPT_CHECKS),
+                        agent.config.get(ServiceKeys.ENABLE_LOCAL_SCRIPT_CHECKS),
+                        agent.config.get(ServiceKeys.CHECK_OUTPUT_MAX_SIZE),
+                        agent.config.get(ServiceKeys.DISCARD_CHECK_OUTPUT),
+                        TestSpeedup.shorten(CheckSettings.DEFAULTS.deregisterIntervalMinimum()),
+                        TestSpeedup.shorten(CheckSettings.DEFAULTS.reapInterval()),
                         agent.tls::checks),
                 new SyncSettings(
-                        SyncSettings.DEFAULTS.interval(), SyncSettings.DEFAULTS.retry(), checks.updateInterval()),
+                        SyncSettings.DEFAULTS.interval(),
+                        SyncSettings.DEFAULTS.retry(),
+                        agent.config.get(ServiceKeys.CHECK_UPDATE_INTERVAL)),
                 SidecarSettings.of(agent.config.settings()),
                 openStore(agent),
                 agent.router,

@@ -20,7 +20,7 @@ record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
                 agent.router,
                 agent.permissions,
                 agent.config.node().datacenter(),
-                agent.config.http().queryTimes(),
+                agent.config.queryTimes(),
                 time,
                 agent.blocking,
                 agent.metrics);

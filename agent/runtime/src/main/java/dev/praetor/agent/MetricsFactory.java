@@ -3,7 +3,7 @@ package dev.praetor.agent;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
-import dev.praetor.agent.config.TelemetryConfig;
+import dev.praetor.agent.config.TelemetryRules;
 import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.agent.start.HostName;
 import dev.praetor.base.metrics.LineSink;
@@ -21,16 +21,19 @@ final class MetricsFactory {
     private MetricsFactory() {}
 
     static Metrics install(RuntimeConfig config, Time time, Lifecycle lifecycle) {
-        TelemetryConfig telemetry = config.telemetry();
         MetricNames names = new MetricNames(
-                telemetry.prefix(),
-                telemetry.disableHostname() ? "" : HostName.ofThisMachine(),
-                telemetry.prefixFilter(),
-                telemetry.filterDefault());
+                config.get(TelemetryKeys.METRICS_PREFIX),
+                config.get(TelemetryKeys.DISABLE_HOSTNAME) ? "" : HostName.ofThisMachine(),
+                TelemetryRules.filters(config.settings()),
+                config.get(TelemetryKeys.FILTER_DEFAULT));
         Metrics metrics = new Metrics(
-                names, telemetry.prometheusRetention(), sinks(config.settings()), time.clock(), time.timers());
-        lifecycle.onReload(changed -> metrics.filter(
-                changed.telemetry().prefixFilter(), changed.telemetry().filterDefault()));
+                names,
+                config.get(TelemetryKeys.PROMETHEUS_RETENTION_TIME),
+                sinks(config.settings()),
+                time.clock(),
+                time.timers());
+        lifecycle.onReload(changed ->
+                metrics.filter(TelemetryRules.filters(changed.settings()), changed.get(TelemetryKeys.FILTER_DEFAULT)));
         lifecycle.onStop(Stop.RUNTIME, metrics::close);
         return metrics;
     }

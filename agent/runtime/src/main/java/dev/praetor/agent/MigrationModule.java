@@ -58,7 +58,7 @@ final class MigrationModule {
                         agent.clock,
                         agent.timers,
                         agent.blocking,
-                        agent.config.acl().remote(),
+                        agent.config.remoteAcls(),
                         agent.access.observer(),
                         agent.host.fatal()));
         Coordinator coordinator = new Coordinator(standby, network.dialer());
@@ -88,8 +88,8 @@ final class MigrationModule {
 
     /** Returns the roots that sign the certificates of client agents. A standby follows Consul's. Call it once. */
     Supplier<List<CARoot>> meshRoots(AgentContext agent, Supplier<List<CARoot>> stored) {
-        RootsQuery query = new RootsQuery(
-                router, agent.config.node().datacenter(), agent.config.http().queryTimes(), agent.host.time());
+        RootsQuery query =
+                new RootsQuery(router, agent.config.node().datacenter(), agent.config.queryTimes(), agent.host.time());
         rootsWatch = query.follow(new Watch.Listener<>() {
             @Override
             public void changed(IndexedCARoots roots) {

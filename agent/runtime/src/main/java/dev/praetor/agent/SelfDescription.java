@@ -4,6 +4,7 @@ import dev.praetor.agent.config.DebugConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.http.handler.agent.AgentDescription;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
@@ -116,7 +117,7 @@ final class SelfDescription implements AgentDescription {
             sections.put("tls", certificateStats);
         }
         SortedMap<String, String> consul = new TreeMap<>();
-        consul.put("acl", agent.config.acl().enabled() ? "enabled" : "disabled");
+        consul.put("acl", agent.config.get(AclKeys.ENABLED) ? "enabled" : "disabled");
         sections.put("consul", consul);
         if (!server()) {
             consul.put(

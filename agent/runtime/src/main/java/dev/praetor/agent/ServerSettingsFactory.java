@@ -1,10 +1,10 @@
 package dev.praetor.agent;
 
-import dev.praetor.agent.config.AclConfig;
 import dev.praetor.agent.config.ConnectConfig;
 import dev.praetor.agent.config.HistoryConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.base.Version;
 import dev.praetor.protocol.auth.AclSettings;
@@ -44,9 +44,9 @@ final class ServerSettingsFactory {
                 new PrimarySettings(
                         config.node().datacenter(),
                         config.node().primaryDatacenter(),
-                        config.acl().tokenReplication(),
+                        config.get(AclKeys.ENABLE_TOKEN_REPLICATION),
                         replicationToken,
-                        config.acl().remote().ttls()),
+                        config.remoteAcls().ttls()),
                 config.node().name(),
                 nodeId,
                 network.advertise(),
@@ -72,7 +72,7 @@ final class ServerSettingsFactory {
                         ServerTimings.DEFAULT.tombstoneGranularity(),
                         config.node().devMode() ? DEV_COORDINATE_PERIOD : ServerTimings.DEFAULT.coordinatePeriod()),
                 new WatchSettings(
-                        config.http().queryTimes(),
+                        config.queryTimes(),
                         WatchSettings.DEFAULT.encodedBytes(),
                         WatchSettings.DEFAULT.idleViews(),
                         WatchSettings.DEFAULT.idleSweep()),
@@ -85,13 +85,12 @@ final class ServerSettingsFactory {
     }
 
     private static AclSettings acl(RuntimeConfig config, UnaryOperator<TokenResolver> resolverWrapper) {
-        AclConfig acl = config.acl();
         return new AclSettings(
-                acl.enabled(),
-                acl.allowByDefault(),
-                acl.downPolicy(),
-                acl.keyList(),
-                acl.tokens().initialManagement(),
+                config.get(AclKeys.ENABLED),
+                config.allowsByDefault(),
+                config.get(AclKeys.DOWN_POLICY),
+                config.get(AclKeys.ENABLE_KEY_LIST_POLICY),
+                config.get(AclKeys.INITIAL_MANAGEMENT_TOKEN),
                 resolverWrapper,
                 AclSettings.OFF.minTokenTtl(),
                 FirstStart.managementToken(config));

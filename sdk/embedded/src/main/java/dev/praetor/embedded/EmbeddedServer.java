@@ -5,6 +5,7 @@ import dev.praetor.agent.HostContext;
 import dev.praetor.agent.cluster.ClusterEnvironment;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.Metrics;
@@ -106,8 +107,8 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
             FatalErrorHandler fatal) {
         String datacenter = config.node().datacenter();
         int port = config.network().ports().server();
-        ServerTags tags = new ServerTags(
-                datacenter, nodeId, port, 0, 0, 0, false, 0, config.acl().enabled(), false);
+        ServerTags tags =
+                new ServerTags(datacenter, nodeId, port, 0, 0, 0, false, 0, config.get(AclKeys.ENABLED), false);
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         PoolHub lan = new PoolHub();
         PoolHub wan = new PoolHub();

@@ -3,6 +3,8 @@ package dev.praetor.agent.config;
 import dev.praetor.agent.config.template.TemplateException;
 import dev.praetor.agent.config.template.Templates;
 import dev.praetor.base.go.GoQuote;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Expands address templates such as {@code {{ GetInterfaceIP "eth0" }}}. Not thread-safe. */
@@ -42,5 +44,12 @@ final class AddressTemplate {
         } catch (TemplateException e) {
             throw new ConfigException(e.text());
         }
+    }
+
+    /** Splits a list of addresses at whitespace. */
+    static List<String> split(String expanded) {
+        return Arrays.stream(expanded.split("\\s+", -1))
+                .filter(each -> !each.isEmpty())
+                .toList();
     }
 }

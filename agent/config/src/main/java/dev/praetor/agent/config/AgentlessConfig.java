@@ -1,6 +1,7 @@
 package dev.praetor.agent.config;
 
 import dev.praetor.agent.config.key.AgentlessKeys;
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.socket.Subnet;
 import dev.praetor.model.agentless.Agentless;
@@ -15,7 +16,6 @@ public final class AgentlessConfig {
 
     public static AgentlessSettings of(RuntimeConfig config) {
         Settings settings = config.settings();
-        ChecksConfig checks = config.checkRules();
         List<String> networks = new ArrayList<>(settings.get(AgentlessKeys.CHECK_CIDRS));
         if (config.node().devMode()) {
             networks.addAll(List.of("127.0.0.0/8", "::1/128"));
@@ -26,9 +26,9 @@ public final class AgentlessConfig {
                 settings.get(AgentlessKeys.DEFAULT_LEASE),
                 networks,
                 settings.get(AgentlessKeys.MAX_CHECKS),
-                checks.updateInterval(),
-                checks.outputMaxSize(),
-                checks.discardOutput());
+                settings.get(ServiceKeys.CHECK_UPDATE_INTERVAL),
+                settings.get(ServiceKeys.CHECK_OUTPUT_MAX_SIZE),
+                settings.get(ServiceKeys.DISCARD_CHECK_OUTPUT));
     }
 
     static void validate(RuntimeConfig config) throws ConfigException {

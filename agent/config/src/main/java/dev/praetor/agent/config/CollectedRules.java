@@ -45,6 +45,13 @@ final class CollectedRules {
         this.collected = collected;
     }
 
+    /** Consul reports these errors before those in definitions, and in the order of the files. */
+    void checkServiceTtls() {
+        Settings.mapOf(settings.find(DnsKeys.SERVICE_TTL))
+                .forEach((service, ttl) -> duration(
+                        DnsKeys.SERVICE_TTL + "[" + GoQuote.quote(service) + "]", String.valueOf(ttl), collected));
+    }
+
     void check() {
         for (GossipKeys.Tuning pool : List.of(GossipKeys.LAN, GossipKeys.WAN)) {
             for (Key<Duration> key : List.of(pool.gossipInterval, pool.probeInterval, pool.probeTimeout)) {

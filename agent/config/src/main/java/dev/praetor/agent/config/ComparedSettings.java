@@ -87,7 +87,7 @@ public final class ComparedSettings {
             return primary.isEmpty() ? config.node().datacenter() : primary;
         }
         if (key.equals(DnsKeys.DOMAIN)) {
-            return config.dns().domain().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+            return config.get(DnsKeys.DOMAIN).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
         }
         if (key.equals(MeshKeys.DEFAULT_INTENTION_POLICY)
                 && settings.get(MeshKeys.DEFAULT_INTENTION_POLICY).isEmpty()) {

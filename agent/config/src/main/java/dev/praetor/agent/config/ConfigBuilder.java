@@ -1,11 +1,11 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.HttpKeys;
 import dev.praetor.agent.config.key.IgnoredKeys;
 import dev.praetor.agent.config.key.Key;
-import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.agent.config.key.NodeKeys;
@@ -17,18 +17,15 @@ import dev.praetor.base.socket.Subnet;
 import dev.praetor.model.catalog.Locality;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.operator.AutopilotConfig;
-import dev.praetor.protocol.settings.QueryTimes;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the typed configuration from the merged settings, applying defaults and validation (config.md sections 2 to
- * 10). Not thread-safe.
+ * Validates the merged settings and computes the derived values (config.md sections 2 to 10). The steps run in Consul's
+ * order, so that a file with several errors reports the same one. Not thread-safe.
  */
 final class ConfigBuilder {
 
@@ -53,14 +50,15 @@ final class ConfigBuilder {
     }
 
     RuntimeConfig build() throws ConfigException {
-        Map<String, Duration> serviceTtls = DnsBuilder.serviceTtls(settings, collected);
+        CollectedRules rules = new CollectedRules(settings, collected);
+        rules.checkServiceTtls();
         DefinitionRules definitions = new DefinitionRules(settings, collected);
         definitions.collect();
         NetworkConfig network = new NetworkBuilder(settings, host, template, collected, warnings).build();
-        DnsConfig dns = new DnsBuilder(settings, template).build(serviceTtls);
+        RemoteAddresses remote = RemoteAddresses.of(settings, template, collected);
         checkEarlyRules();
-        new CollectedRules(settings, collected).check();
-        TelemetryConfig telemetry = new TelemetryBuilder(settings, warnings).build();
+        rules.check();
+        TelemetryRules.check(settings, warnings);
         if (!server && settings.getOrDefault(RpcKeys.ENABLE_STREAMING, false)) {
             warnings.add("rpc.enable_streaming = true has no effect when not running in server mode");
         }
@@ -73,27 +71,11 @@ final class ConfigBuilder {
         RuntimeConfig config = new RuntimeConfig(
                 node,
                 network,
-                new GossipBuilder(settings, template).build(),
-                http(),
-                new UiBuilder(settings).build(),
-                dns,
+                remote,
+                UiConfig.of(settings),
                 tls,
-                new UnixSocketConfig(
-                        settings.get(NetworkKeys.UNIX_SOCKETS_USER),
-                        settings.get(NetworkKeys.UNIX_SOCKETS_GROUP),
-                        settings.get(NetworkKeys.UNIX_SOCKETS_MODE)),
-                checks(),
                 consensus(),
-                AclConfig.of(settings),
-                logging(),
-                syslog(),
-                requestLimits(),
-                new ShutdownConfig(
-                        settings.get(NodeKeys.LEAVE_ON_TERMINATE), settings.get(NodeKeys.SKIP_LEAVE_ON_INTERRUPT)),
-                telemetry,
-                settings.get(ServiceKeys.SERVICES),
-                settings.get(ServiceKeys.CHECKS),
-                settings.get(ServiceKeys.WATCHES),
+                RequestLimits.of(settings),
                 AutoReload.of(settings, sources, tls),
                 settings,
                 warnings,
@@ -149,9 +131,9 @@ final class ConfigBuilder {
 
     /** Warns about insecure settings. */
     private void warnAboutInsecureSettings(RuntimeConfig config) {
-        if (config.checkRules().scripts()
-                && !config.acl().enabled()
-                && config.http().allowWriteFrom().isEmpty()) {
+        if (settings.get(ServiceKeys.ENABLE_SCRIPT_CHECKS)
+                && !settings.get(AclKeys.ENABLED)
+                && settings.get(HttpKeys.ALLOW_WRITE_HTTP_FROM).isEmpty()) {
             warnings.add("using enable-script-checks without ACLs and without allow_write_http_from is DANGEROUS:"
                     + " anyone who can reach the HTTP API can run commands on this machine. Enable ACLs, or switch to"
                     + " enable_local_script_checks.");
@@ -213,35 +195,6 @@ final class ConfigBuilder {
         return directory.isEmpty() ? null : Path.of(directory);
     }
 
-    private HttpConfig http() {
-        return new HttpConfig(
-                settings.get(HttpKeys.RESPONSE_HEADERS),
-                settings.get(HttpKeys.BLOCK_ENDPOINTS),
-                settings.get(HttpKeys.ALLOW_WRITE_HTTP_FROM),
-                settings.get(HttpKeys.MAX_HEADER_BYTES),
-                settings.get(HttpKeys.USE_CACHE),
-                settings.get(HttpKeys.DISCOVERY_MAX_STALE),
-                new QueryTimes(settings.get(HttpKeys.DEFAULT_QUERY_TIME), settings.get(HttpKeys.MAX_QUERY_TIME)),
-                settings.get(HttpKeys.KV_MAX_VALUE_SIZE),
-                settings.get(HttpKeys.TXN_MAX_REQ_LEN),
-                settings.get(HttpKeys.MAX_CONNS_PER_CLIENT),
-                settings.get(HttpKeys.HTTPS_HANDSHAKE_TIMEOUT),
-                !settings.get(HttpKeys.DISABLE_UNPRINTABLE_FILTER),
-                settings.get(NetworkKeys.TRANSLATE_WAN_ADDRS),
-                settings.get(HttpKeys.ENABLE_DEBUG));
-    }
-
-    private ChecksConfig checks() {
-        return new ChecksConfig(
-                settings.get(ServiceKeys.CHECK_UPDATE_INTERVAL),
-                settings.get(ServiceKeys.CHECK_OUTPUT_MAX_SIZE),
-                settings.get(ServiceKeys.DISCARD_CHECK_OUTPUT),
-                settings.get(ServiceKeys.ENABLE_SCRIPT_CHECKS),
-                settings.get(ServiceKeys.ENABLE_LOCAL_SCRIPT_CHECKS),
-                Duration.ofMinutes(1),
-                Duration.ofSeconds(30));
-    }
-
     private ServerConfig consensus() {
         return new ServerConfig(
                 settings.get(ServerKeys.RAFT_MULTIPLIER),
@@ -271,40 +224,5 @@ final class ConfigBuilder {
                 settings.get(IgnoredKeys.DISABLE_UPGRADE_MIGRATION),
                 settings.get(IgnoredKeys.UPGRADE_VERSION_TAG),
                 AutopilotConfig.DEFAULT.raftIndex());
-    }
-
-    private LoggingConfig logging() {
-        return new LoggingConfig(
-                settings.get(LogKeys.LEVEL),
-                settings.get(LogKeys.JSON),
-                settings.get(LogKeys.FILE),
-                settings.get(LogKeys.ROTATE_BYTES),
-                settings.get(LogKeys.ROTATE_DURATION),
-                settings.get(LogKeys.ROTATE_MAX_FILES),
-                settings.get(NodeKeys.PID_FILE));
-    }
-
-    private SyslogSettings syslog() {
-        return new SyslogSettings(
-                settings.get(LogKeys.ENABLE_SYSLOG),
-                settings.get(LogKeys.SYSLOG_FACILITY).toUpperCase(Locale.ROOT),
-                "consul");
-    }
-
-    private RequestLimits requestLimits() {
-        return new RequestLimits(
-                switch (settings.get(RpcKeys.REQUEST_LIMITS_MODE)) {
-                    case "permissive" -> RequestLimits.Mode.PERMISSIVE;
-                    case "enforcing" -> RequestLimits.Mode.ENFORCING;
-                    default -> RequestLimits.Mode.DISABLED;
-                },
-                rate(RpcKeys.READ_RATE),
-                rate(RpcKeys.WRITE_RATE));
-    }
-
-    /** A negative rate means unlimited. */
-    private double rate(Key<Double> key) {
-        double rate = settings.get(key);
-        return rate < 0 ? Double.POSITIVE_INFINITY : rate;
     }
 }

@@ -1,12 +1,14 @@
 package dev.praetor.agent.config;
 
 import dev.praetor.agent.config.key.AllKeys;
+import dev.praetor.agent.config.key.DnsKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.IgnoredKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.config.key.ServiceKeys;
+import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoHostPort;
@@ -99,8 +101,7 @@ public final class DebugConfig {
         put(
                 "EnableLocalScriptChecks",
                 settings.getOrDefault(
-                        ServiceKeys.ENABLE_LOCAL_SCRIPT_CHECKS,
-                        config.checkRules().scripts()));
+                        ServiceKeys.ENABLE_LOCAL_SCRIPT_CHECKS, config.get(ServiceKeys.ENABLE_SCRIPT_CHECKS)));
     }
 
     private void network() {
@@ -144,9 +145,9 @@ public final class DebugConfig {
     }
 
     private void pools() {
-        put("RetryJoinLAN", config.gossip().lan().join());
-        put("RetryJoinWAN", config.gossip().wan().join());
-        put("PrimaryGateways", config.gossip().primaryGateways());
+        put("RetryJoinLAN", config.remote().lan());
+        put("RetryJoinWAN", config.remote().wan());
+        put("PrimaryGateways", config.remote().primaryGateways());
     }
 
     /** Adds the Raft and leader timings, which are configurable only through the multiplier. */
@@ -215,17 +216,19 @@ public final class DebugConfig {
 
     private void services() {
         DebugDefinitions definitions = new DebugDefinitions();
-        put("Services", definitions.services(config.services()));
-        put("Checks", definitions.checks(config.checks()));
-        put("Watches", config.watches().stream().map(each -> Map.of()).toList());
-        DnsConfig dns = config.dns();
-        put("DNSRecursors", dns.recursors());
-        put("DNSSOA.Refresh", dns.soa().refresh());
-        put("DNSSOA.Retry", dns.soa().retry());
-        put("DNSSOA.Expire", dns.soa().expire());
-        put("DNSSOA.Minttl", dns.soa().minimumTtl());
+        put("Services", definitions.services(config.get(ServiceKeys.SERVICES)));
+        put("Checks", definitions.checks(config.get(ServiceKeys.CHECKS)));
+        put(
+                "Watches",
+                config.get(ServiceKeys.WATCHES).stream().map(each -> Map.of()).toList());
+        put("DNSRecursors", config.remote().recursors());
+        // Consul truncates the SOA timers to 32 bits.
+        put("DNSSOA.Refresh", settings.get(DnsKeys.SOA_REFRESH) & 0xffff_ffffL);
+        put("DNSSOA.Retry", settings.get(DnsKeys.SOA_RETRY) & 0xffff_ffffL);
+        put("DNSSOA.Expire", settings.get(DnsKeys.SOA_EXPIRE) & 0xffff_ffffL);
+        put("DNSSOA.Minttl", settings.get(DnsKeys.SOA_MIN_TTL) & 0xffff_ffffL);
         Map<String, Object> ttls = new TreeMap<>();
-        dns.serviceTtls().forEach((service, ttl) -> ttls.put(service, GoDuration.format(ttl)));
+        settings.durations(DnsKeys.SERVICE_TTL).forEach((service, ttl) -> ttls.put(service, GoDuration.format(ttl)));
         put("DNSServiceTTL", ttls);
         telemetry();
         ui(config.ui());
@@ -234,10 +237,10 @@ public final class DebugConfig {
     private void telemetry() {
         List<String> allowed = new ArrayList<>();
         List<String> blocked = new ArrayList<>();
-        for (String rule : config.telemetry().prefixFilter()) {
+        for (String rule : TelemetryRules.filters(settings)) {
             (rule.startsWith("+") ? allowed : blocked).add(rule.substring(1));
         }
-        String defaultBlocked = config.telemetry().prefix() + ".rpc.server.call";
+        String defaultBlocked = config.get(TelemetryKeys.METRICS_PREFIX) + ".rpc.server.call";
         if (!allowed.contains(defaultBlocked)) {
             blocked.add(defaultBlocked);
         }

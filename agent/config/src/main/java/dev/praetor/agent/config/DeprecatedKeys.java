@@ -46,7 +46,8 @@ final class DeprecatedKeys {
     }
 
     /** A deprecated key that is not empty turns its feature on, unless the configuration turns the feature off. */
-    private static Map<String, Object> enableByDefault(Map<String, Object> tree, Key<Boolean> feature, Key<String> old) {
+    private static Map<String, Object> enableByDefault(
+            Map<String, Object> tree, Key<Boolean> feature, Key<String> old) {
         Settings settings = new Settings(tree);
         return settings.get(old).isEmpty() || settings.has(feature) ? tree : Settings.with(tree, feature.name(), true);
     }
@@ -87,5 +88,4 @@ final class DeprecatedKeys {
     private static String warning(Key<?> old) {
         return "The '" + old + "' field is deprecated. Use the '" + old.replacement() + "' field instead.";
     }
-
 }

@@ -19,7 +19,7 @@ final class MeshRules {
         }
     }
 
-    static void check(Settings settings, NodeConfig node, GossipConfig gossip) throws ConfigException {
+    static void check(Settings settings, NodeConfig node, RemoteAddresses remote) throws ConfigException {
         boolean server = node.server();
         boolean federation = settings.get(MeshKeys.WAN_FEDERATION);
         if (federation && !server) {
@@ -29,10 +29,10 @@ final class MeshRules {
             throw new ConfigException(
                     "'" + MeshKeys.WAN_FEDERATION + " = true' requires that 'node_name' not contain '/' characters");
         }
-        if (federation && !gossip.wan().join().isEmpty()) {
+        if (federation && !remote.wan().isEmpty()) {
             throw new ConfigException("'retry_join_wan' is incompatible with '" + MeshKeys.WAN_FEDERATION + " = true'");
         }
-        if (gossip.primaryGateways().isEmpty()) {
+        if (remote.primaryGateways().isEmpty()) {
             return;
         }
         if (!server) {

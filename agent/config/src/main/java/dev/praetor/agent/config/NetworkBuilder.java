@@ -72,9 +72,6 @@ final class NetworkBuilder {
         List<String> https = addressList(NetworkKeys.ADDRESSES_HTTPS, client);
         List<String> grpc = addressList(NetworkKeys.ADDRESSES_GRPC, client);
         List<String> grpcTls = addressList(NetworkKeys.ADDRESSES_GRPC_TLS, client);
-        for (Key<List<String>> key : GossipBuilder.JOIN_LISTS) {
-            settings.get(key).forEach(each -> checkTemplate(key, each));
-        }
         return new NetworkConfig(
                 bind,
                 advertise,
@@ -194,14 +191,6 @@ final class NetworkBuilder {
         return found.isEmpty() ? "" : found.getFirst();
     }
 
-    private void checkTemplate(Key<?> key, String text) {
-        try {
-            template.expand(text);
-        } catch (ConfigException e) {
-            collected.add(key + ": " + e.getMessage());
-        }
-    }
-
     private List<String> addressList(Key<String> key, List<String> defaultValue) {
         String configured = settings.get(key);
         if (!settings.has(key)) {
@@ -215,10 +204,7 @@ final class NetworkBuilder {
             return defaultValue;
         }
         List<String> addresses = new ArrayList<>();
-        for (String each : expanded.split("\\s+", -1)) {
-            if (each.isEmpty()) {
-                continue;
-            }
+        for (String each : AddressTemplate.split(expanded)) {
             String literal = each.equals("[::]") ? "::" : each;
             if (!literal.startsWith("unix://") && !Ip.isValid(literal)) {
                 collected.add(key + ": invalid ip address: " + each);

@@ -1,5 +1,7 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.RpcKeys;
+
 /**
  * A server's global rate limits ({@code limits.request_limits}; config.md section 3). Reloadable.
  *
@@ -18,5 +20,18 @@ public record RequestLimits(Mode mode, double readRate, double writeRate) {
 
         /** They are rejected. */
         ENFORCING
+    }
+
+    static RequestLimits of(Settings settings) {
+        Mode mode = switch (settings.get(RpcKeys.REQUEST_LIMITS_MODE)) {
+            case "permissive" -> Mode.PERMISSIVE;
+            case "enforcing" -> Mode.ENFORCING;
+            default -> Mode.DISABLED;
+        };
+        return new RequestLimits(mode, rate(settings.get(RpcKeys.READ_RATE)), rate(settings.get(RpcKeys.WRITE_RATE)));
+    }
+
+    private static double rate(double configured) {
+        return configured < 0 ? Double.POSITIVE_INFINITY : configured;
     }
 }

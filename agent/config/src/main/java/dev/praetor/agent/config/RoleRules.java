@@ -3,6 +3,7 @@ package dev.praetor.agent.config;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.HttpKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -43,7 +44,7 @@ final class RoleRules {
                 && (!server || config.node().devMode())) {
             throw new ConfigException("migration.from_consul can only be used on a server, and not with -dev");
         }
-        checkFileLimit(config.http().maxConnectionsPerClient());
+        checkFileLimit(config.get(HttpKeys.MAX_CONNS_PER_CLIENT));
         checkAuthorizer(config.tls());
         if (autoConfig) {
             autoConfig(config.tls());

@@ -1,49 +1,65 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.HttpKeys;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.protocol.auth.AclTtls;
+import dev.praetor.protocol.auth.RemoteSettings;
+import dev.praetor.protocol.settings.QueryTimes;
 import java.util.List;
-import java.util.Map;
 
 /**
- * The agent's validated, fully resolved configuration. Immutable.
+ * The agent's validated configuration. Immutable.
  *
- * @param services service definitions in config file format
- * @param checks check definitions in config file format
- * @param watches watch definitions, with free-form parameters
- * @param settings all raw settings, including those without a typed field
+ * <p>A component reads its settings with {@link #get}. The other members hold the few values that are derived from
+ * several settings or from the machine, such as the node name and the expanded address templates. The keys behind those
+ * values return them as written, so use the member instead.
+ *
  * @param warnings warnings to log, in order
  * @param unimplemented one message for each setting that is set but not implemented
  */
 public record RuntimeConfig(
         NodeConfig node,
         NetworkConfig network,
-        GossipConfig gossip,
-        HttpConfig http,
+        RemoteAddresses remote,
         UiConfig ui,
-        DnsConfig dns,
         TlsConfig tls,
-        UnixSocketConfig unixSockets,
-        ChecksConfig checkRules,
         ServerConfig consensus,
-        AclConfig acl,
-        LoggingConfig logging,
-        SyslogSettings syslog,
         RequestLimits requestLimits,
-        ShutdownConfig shutdown,
-        TelemetryConfig telemetry,
-        List<Map<String, Object>> services,
-        List<Map<String, Object>> checks,
-        List<Map<String, Object>> watches,
         AutoReload autoReload,
         Settings settings,
         List<String> warnings,
         List<String> unimplemented) {
+
+    /** Returns a setting's configured value, or else its declared default. */
+    public <T> T get(Key<T> key) {
+        return settings.get(key);
+    }
+
+    /** Returns whether {@code acl.default_policy} allows the operations that no rule matches. */
+    public boolean allowsByDefault() {
+        return get(AclKeys.DEFAULT_POLICY).equals("allow");
+    }
+
+    /** Returns the settings for resolving tokens on remote servers. */
+    public RemoteSettings remoteAcls() {
+        return new RemoteSettings(
+                allowsByDefault(),
+                get(AclKeys.DOWN_POLICY),
+                new AclTtls(get(AclKeys.TOKEN_TTL), get(AclKeys.POLICY_TTL), get(AclKeys.ROLE_TTL)));
+    }
+
+    /** Returns the wait times of blocking queries. */
+    public QueryTimes queryTimes() {
+        return new QueryTimes(get(HttpKeys.DEFAULT_QUERY_TIME), get(HttpKeys.MAX_QUERY_TIME));
+    }
 
     /** Returns a copy with another HTTP port. Unlike in a config file, 0 selects a free port. */
     public RuntimeConfig withHttpPort(int port) {
         return with(network.withHttpPort(port), settings);
     }
 
-    /** Returns a copy with other raw settings, for those that have no typed field. */
+    /** Returns a copy with other settings. The derived values stay as they are. */
     RuntimeConfig withSettings(Settings changed) {
         return with(network, changed);
     }
@@ -52,23 +68,11 @@ public record RuntimeConfig(
         return new RuntimeConfig(
                 node,
                 network,
-                gossip,
-                http,
+                remote,
                 ui,
-                dns,
                 tls,
-                unixSockets,
-                checkRules,
                 consensus,
-                acl,
-                logging,
-                syslog,
                 requestLimits,
-                shutdown,
-                telemetry,
-                services,
-                checks,
-                watches,
                 autoReload,
                 settings,
                 warnings,

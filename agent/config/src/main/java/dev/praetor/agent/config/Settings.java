@@ -6,12 +6,17 @@ import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The merged configuration, or one repeated block in it. Types were validated during decoding. Immutable. */
+/**
+ * The merged configuration, or one repeated block in it. Types were validated during decoding. Immutable and
+ * thread-safe.
+ */
 public final class Settings {
 
     /** An empty configuration. */
@@ -20,6 +25,7 @@ public final class Settings {
     private final Map<String, Object> tree;
     private final boolean dev;
     private final boolean server;
+    private final Map<Key<?>, Object> converted = new ConcurrentHashMap<>();
 
     Settings(Map<String, Object> tree) {
         this(tree, false);
@@ -45,9 +51,18 @@ public final class Settings {
         return find(key) != null;
     }
 
-    /** Returns the configured value, or else the declared default. String maps are sorted. */
+    /**
+     * Returns the configured value, or else the declared default. String maps are sorted. Each value is converted only
+     * once, so a request may call this method to follow reloads.
+     */
+    @SuppressWarnings("unchecked") // each key maps to its own value
     public <T> T get(Key<T> key) {
-        return getOrDefault(key, key.defaultValue(dev, server));
+        Object value = converted.get(key);
+        if (value == null) {
+            value = getOrDefault(key, key.defaultValue(dev, server));
+            converted.put(key, value);
+        }
+        return (T) value;
     }
 
     /** Like {@link #get}, for a default that depends on other settings or on stored state. */
@@ -60,14 +75,25 @@ public final class Settings {
                     case Long number
                     when defaultValue instanceof Integer ->
                         Integer.valueOf(Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE));
-                    case Map<?, ?> map when key.kind() == Kind.MAP -> new TreeMap<>(map);
+                    case Map<?, ?> map when key.kind() == Kind.MAP -> Collections.unmodifiableMap(new TreeMap<>(map));
                     case List<?> list -> List.copyOf(list);
                     case Object value -> value;
                 };
     }
 
-    /** Returns a copy in which a setting has a decoded value, or none. */
-    Settings with(Key<?> key, @Nullable Object value) {
+    /** Returns the values of a map of durations, sorted by name. */
+    public Map<String, Duration> durations(Key<Map<String, String>> key) {
+        Map<String, Duration> durations = new TreeMap<>();
+        get(key).forEach((name, text) -> durations.put(name, duration(text)));
+        return durations;
+    }
+
+    /**
+     * Returns a copy in which a setting has another value. The value is not validated.
+     *
+     * @param value as a file would state it, with a string for a duration; {@code null} removes the setting
+     */
+    public Settings with(Key<?> key, @Nullable Object value) {
         return new Settings(with(tree, key.name(), value), dev);
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
@@ -27,6 +28,7 @@ import java.util.function.Function;
  *
  * @param plan an interval of zero saves once
  * @param connection the settings for reaching the agent, by the name of the equivalent flag
+ * @param logging the {@code log} block, as values of the {@link LogKeys}
  */
 public record SnapshotAgentConfig(
         BackupPlan plan,
@@ -35,8 +37,7 @@ public record SnapshotAgentConfig(
         Daemon daemon,
         Map<String, String> connection,
         Login login,
-        LoggingConfig logging,
-        SyslogSettings syslog) {
+        Settings logging) {
 
     private static final String KEY = ServerKeys.SNAPSHOT_AGENT.name();
     private static final String EMBEDDED = "embedded";
@@ -178,11 +179,10 @@ public record SnapshotAgentConfig(
                 daemon(snapshot),
                 connection(root),
                 login(root.block("login")),
-                new LoggingConfig(log.text("level", "INFO"), false, "", 0, Duration.ZERO, 0, ""),
-                new SyslogSettings(
-                        log.flag("enable_syslog"),
-                        log.text("syslog_facility", "LOCAL0").toUpperCase(Locale.ROOT),
-                        "consul-snapshot"));
+                Settings.DEFAULTS
+                        .with(LogKeys.LEVEL, log.text("level", "INFO"))
+                        .with(LogKeys.ENABLE_SYSLOG, log.flag("enable_syslog"))
+                        .with(LogKeys.SYSLOG_FACILITY, log.text("syslog_facility", "LOCAL0")));
         for (FreeFormBlock block : List.of(root, snapshot, log)) {
             block.requireKnownKeys();
         }

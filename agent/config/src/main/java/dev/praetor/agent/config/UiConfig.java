@@ -26,7 +26,30 @@ public record UiConfig(
         MetricsProxy metricsProxy,
         Map<String, String> dashboardUrlTemplates) {
 
-    static final String DEFAULT_PATH = UiKeys.CONTENT_PATH.defaultValue();
+    private static final String DEFAULT_PATH = UiKeys.CONTENT_PATH.defaultValue();
+
+    static UiConfig of(Settings settings) {
+        List<Header> headers = settings.get(UiKeys.PROXY_HEADERS).stream()
+                .map(Settings::new)
+                .map(header -> new Header(header.get(UiKeys.HEADER_NAME), header.get(UiKeys.HEADER_VALUE)))
+                .toList();
+        return new UiConfig(
+                settings.get(UiKeys.ENABLED),
+                settings.get(UiKeys.DIR),
+                withSlashes(settings.get(UiKeys.CONTENT_PATH)),
+                settings.get(UiKeys.METRICS_PROVIDER),
+                settings.get(UiKeys.METRICS_PROVIDER_FILES),
+                settings.get(UiKeys.METRICS_PROVIDER_OPTIONS),
+                new MetricsProxy(
+                        settings.get(UiKeys.PROXY_BASE_URL), settings.get(UiKeys.PROXY_PATH_ALLOWLIST), headers),
+                settings.get(UiKeys.DASHBOARD_URL_TEMPLATES));
+    }
+
+    private static String withSlashes(String path) {
+        return path.isEmpty()
+                ? DEFAULT_PATH
+                : (path.startsWith("/") ? "" : "/") + path + (path.endsWith("/") ? "" : "/");
+    }
 
     /** Returns whether a UI is served. Setting a directory is enough to enable it. */
     public boolean isServed() {

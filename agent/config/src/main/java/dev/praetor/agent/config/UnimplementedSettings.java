@@ -21,7 +21,7 @@ final class UnimplementedSettings {
                 lines.add(key + " has no effect: " + key.description());
             }
         }
-        for (Key<List<String>> key : GossipBuilder.JOIN_LISTS) {
+        for (Key<List<String>> key : RemoteAddresses.JOIN_LISTS) {
             List<String> entries = settings.get(key);
             for (int i = 0; i < entries.size(); i++) {
                 String problem = DiscoverSpec.isSpec(entries.get(i)) ? DiscoverSpec.problem(entries.get(i)) : null;

@@ -6,6 +6,8 @@ import dev.praetor.agent.config.key.IgnoredKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.agent.config.key.ServiceKeys;
+import dev.praetor.agent.definition.MetadataRules;
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.go.GoQuote;
 import java.nio.file.Files;
@@ -49,23 +51,26 @@ final class ValidationRules {
         }
         checkDns(config, node);
         new BootstrapRules(settings, dev, server).check(node, warnings);
-        if (config.checkRules().outputMaxSize() < 1) {
+        if (config.get(ServiceKeys.CHECK_OUTPUT_MAX_SIZE) < 1) {
             throw new ConfigException(
                     "check_output_max_size must be positive. To store no output, set" + " discard_check_output = true");
         }
-        checkNotNegative(ServerKeys.MAX_TRAILING_LOGS, settings.get(ServerKeys.MAX_TRAILING_LOGS));
+        checkNotNegative(ServerKeys.MAX_TRAILING_LOGS);
         checkName(NodeKeys.PRIMARY_DATACENTER, node.primaryDatacenter());
         if (config.ui().enabled() && !dev && !config.ui().directory().isEmpty()) {
             throw new ConfigException(UiRules.BOTH);
         }
-        checkNotNegative(DnsKeys.UDP_ANSWER_LIMIT, config.dns().udpAnswerLimit());
-        checkNotNegative(DnsKeys.A_RECORD_LIMIT, config.dns().aRecordLimit());
-        NodeMetaRules.check(node.meta());
+        checkNotNegative(DnsKeys.UDP_ANSWER_LIMIT);
+        checkNotNegative(DnsKeys.A_RECORD_LIMIT);
+        String invalidMeta = MetadataRules.violation(node.meta());
+        if (invalidMeta != null) {
+            throw new ConfigException("node_meta invalid: " + invalidMeta);
+        }
         GoBase64.Decoded key = GoBase64.decode(settings.get(GossipKeys.ENCRYPT));
         if (!key.error().isEmpty()) {
             throw new ConfigException("encrypt has invalid key: " + key.error());
         }
-        MeshRules.check(settings, node, config.gossip());
+        MeshRules.check(settings, node, config.remote());
         AgentlessConfig.validate(config);
         AuditConfig.of(settings, warnings::add);
         if (server) {
@@ -111,13 +116,18 @@ final class ValidationRules {
         if (config.network().dns().stream().anyMatch(each -> each.startsWith("unix://"))) {
             throw new ConfigException("DNS address cannot be a unix socket");
         }
-        if (config.dns().recursors().stream().anyMatch(Ip::isAny)) {
+        if (config.remote().recursors().stream().anyMatch(Ip::isAny)) {
             throw new ConfigException("DNS recursor address cannot be 0.0.0.0, :: or [::]");
         }
-        DnsBuilder.checkAltDomain(config.dns().altDomain(), node.datacenter());
+        // An alternate domain that starts with one of these labels would shadow other names.
+        List<String> reserved = List.of("service", "connect", "node", "query", "addr", node.datacenter());
+        if (reserved.stream().anyMatch(label -> config.get(DnsKeys.ALT_DOMAIN).startsWith(label + "."))) {
+            throw new ConfigException("alt_domain cannot start with {" + String.join(",", reserved) + "}");
+        }
     }
 
-    private static void checkNotNegative(Key<?> key, long value) throws ConfigException {
+    private void checkNotNegative(Key<? extends Number> key) throws ConfigException {
+        long value = settings.get(key).longValue();
         if (value < 0) {
             throw new ConfigException(key + " cannot be " + value + ". Must be greater than or equal to zero");
         }

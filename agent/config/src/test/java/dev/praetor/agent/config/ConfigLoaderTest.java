@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.HttpKeys;
+import dev.praetor.agent.config.key.LogKeys;
+import dev.praetor.agent.config.key.NodeKeys;
+import dev.praetor.agent.config.key.ServiceKeys;
+import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.gossip.swim.GossipTuning;
 import dev.praetor.model.operator.AutopilotConfig;
 import java.io.IOException;
@@ -58,10 +63,11 @@ class ConfigLoaderTest {
         assertThat(config.network().advertise()).isEqualTo("127.0.0.1");
         assertThat(config.network().ports())
                 .isEqualTo(new NetworkConfig.Ports(8500, -1, 8502, 8503, 8600, 8301, 8302, 8300));
-        assertThat(config.logging().level()).isEqualTo("DEBUG");
+        assertThat(config.get(LogKeys.LEVEL)).isEqualTo("DEBUG");
         assertThat(config.ui().enabled()).isTrue();
         assertThat(config.consensus().raftMultiplier()).isEqualTo(1);
-        assertThat(config.shutdown()).isEqualTo(new ShutdownConfig(false, true));
+        assertThat(config.get(NodeKeys.LEAVE_ON_TERMINATE)).isFalse();
+        assertThat(config.get(NodeKeys.SKIP_LEAVE_ON_INTERRUPT)).isTrue();
     }
 
     @Test
@@ -71,7 +77,7 @@ class ConfigLoaderTest {
         assertThat(config.network().advertise()).isEqualTo("10.1.2.3");
         assertThat(config.network().ports().grpc()).isEqualTo(-1);
         assertThat(config.network().ports().grpcTls()).isEqualTo(8503);
-        assertThat(config.logging().level()).isEqualTo("INFO");
+        assertThat(config.get(LogKeys.LEVEL)).isEqualTo("INFO");
         assertThat(config.ui().enabled()).isFalse();
         assertThat(config.consensus())
                 .isEqualTo(new ServerConfig(
@@ -88,42 +94,45 @@ class ConfigLoaderTest {
                         Duration.ofDays(7),
                         true,
                         List.of()));
-        assertThat(config.checkRules().outputMaxSize()).isEqualTo(4096);
-        assertThat(config.http().kvMaxValueSize()).isEqualTo(524_288);
-        assertThat(config.shutdown()).isEqualTo(new ShutdownConfig(false, true));
-        assertThat(config.telemetry().prefix()).isEqualTo("consul");
+        assertThat(config.get(ServiceKeys.CHECK_OUTPUT_MAX_SIZE)).isEqualTo(4096);
+        assertThat(config.get(HttpKeys.KV_MAX_VALUE_SIZE)).isEqualTo(524_288);
+        assertThat(config.get(NodeKeys.LEAVE_ON_TERMINATE)).isFalse();
+        assertThat(config.get(NodeKeys.SKIP_LEAVE_ON_INTERRUPT)).isTrue();
+        assertThat(config.get(TelemetryKeys.METRICS_PREFIX)).isEqualTo("consul");
     }
 
     @Test
     void mapsJoinSettings() throws ConfigException { // config.md sections 2 and 6
-        GossipConfig gossip = server("""
+        RuntimeConfig config = server("""
             {"retry_join": ["10.0.0.1", "{{ GetPrivateIPs }}"], "retry_interval": "5s", "retry_max": 3,
              "start_join_wan": ["far.example:8302"], "reconnect_timeout": "24h", "rejoin_after_leave": true,
              "gossip_lan": {"suspicion_mult": 9, "probe_interval": "2s"}}\
-            """).gossip();
-        assertThat(gossip.lan().join())
+            """);
+        assertThat(config.remote().lan())
                 .startsWith("10.0.0.1")
                 .hasSizeGreaterThan(1)
                 .doesNotContain("");
-        assertThat(gossip.lan().joinInterval()).isEqualTo(Duration.ofSeconds(5));
-        assertThat(gossip.lan().joinAttempts()).isEqualTo(3);
-        assertThat(gossip.lan().reconnectTimeout()).isEqualTo(Duration.ofDays(1));
-        assertThat(gossip.lan().tuning().suspicionMultiplier()).isEqualTo(9);
-        assertThat(gossip.lan().tuning().probeInterval()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(gossip.wan().join()).containsExactly("far.example:8302");
-        assertThat(gossip.wan().tuning()).isEqualTo(GossipTuning.WAN);
-        assertThat(gossip.rejoinAfterLeave()).isTrue();
-        assertThat(gossip.verifyIncoming() && gossip.verifyOutgoing() && gossip.keyringFiles())
-                .isTrue();
+        assertThat(config.get(GossipKeys.RETRY_INTERVAL)).isEqualTo(Duration.ofSeconds(5));
+        assertThat(config.get(GossipKeys.RETRY_MAX)).isEqualTo(3);
+        assertThat(config.get(GossipKeys.RECONNECT_TIMEOUT)).isEqualTo(Duration.ofDays(1));
+        assertThat(config.get(GossipKeys.LAN.suspicionMultiplier)).isEqualTo(9);
+        assertThat(config.get(GossipKeys.LAN.probeInterval)).isEqualTo(Duration.ofSeconds(2));
+        assertThat(config.remote().wan()).containsExactly("far.example:8302");
+        assertThat(config.get(GossipKeys.WAN.suspicionMultiplier)).isEqualTo(GossipTuning.WAN.suspicionMultiplier());
+        assertThat(config.get(GossipKeys.WAN.probeInterval)).isEqualTo(GossipTuning.WAN.probeInterval());
+        assertThat(config.get(GossipKeys.REJOIN_AFTER_LEAVE)).isTrue();
+        assertThat(config.get(GossipKeys.ENCRYPT_VERIFY_INCOMING)).isTrue();
+        assertThat(config.get(GossipKeys.ENCRYPT_VERIFY_OUTGOING)).isTrue();
+        assertThat(config.get(GossipKeys.DISABLE_KEYRING_FILE)).isFalse();
     }
 
     @Test
     void omitsEmptyAddresses() throws ConfigException {
         RuntimeConfig config =
                 server("retry_join = [\"\", \" \"] start_join = [\"\"] retry_join_wan = [\"\"] recursors = [\"\"]");
-        assertThat(config.gossip().lan().join()).isEmpty();
-        assertThat(config.gossip().wan().join()).isEmpty();
-        assertThat(config.dns().recursors()).isEmpty();
+        assertThat(config.remote().lan()).isEmpty();
+        assertThat(config.remote().wan()).isEmpty();
+        assertThat(config.remote().recursors()).isEmpty();
     }
 
     @Test
@@ -138,10 +147,10 @@ class ConfigLoaderTest {
         assertThat(config.network().ports().dns()).isEqualTo(-1);
         assertThat(config.network().ports().https()).isEqualTo(8501);
         assertThat(config.network().http()).containsExactly("127.0.0.1", "::1");
-        assertThat(config.logging().level()).isEqualTo("warn");
-        assertThat(config.http().kvMaxValueSize()).isEqualTo(7);
+        assertThat(config.get(LogKeys.LEVEL)).isEqualTo("warn");
+        assertThat(config.get(HttpKeys.KV_MAX_VALUE_SIZE)).isEqualTo(7);
         assertThat(config.consensus().sessionTtlMinimum()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(config.shutdown().leaveOnTerminate()).isTrue();
+        assertThat(config.get(NodeKeys.LEAVE_ON_TERMINATE)).isTrue();
     }
 
     @Test
@@ -176,7 +185,9 @@ class ConfigLoaderTest {
         assertThat(config.settings().get(GossipKeys.RETRY_JOIN)).containsExactly("flag", "j0", "j1", "j1", "h");
         assertThat(config.node().meta()).containsOnlyKeys("x", "y");
         assertThat(config.network().ports().http()).isEqualTo(1);
-        assertThat(config.services()).extracting(each -> each.get("name")).containsExactly("s0", "s1", "s0", "s1");
+        assertThat(config.get(ServiceKeys.SERVICES))
+                .extracting(each -> each.get("name"))
+                .containsExactly("s0", "s1", "s0", "s1");
         assertThat(config.warnings())
                 .anyMatch(each -> each.startsWith("skipping file") && each.contains("extension must be .hcl or .json"));
     }

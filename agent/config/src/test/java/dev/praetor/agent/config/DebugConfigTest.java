@@ -101,7 +101,8 @@ class DebugConfigTest {
     void showsTheFeaturesThatDeprecatedKeysEnable() throws ConfigException {
         String deprecated = "acl_datacenter = \"dc1\" acl_replication_token = \"secret\"";
         RuntimeConfig implied = ConfigFixture.dev(deprecated);
-        RuntimeConfig disabled = ConfigFixture.dev(deprecated, "acl { enabled = false } enable_acl_replication = false");
+        RuntimeConfig disabled =
+                ConfigFixture.dev(deprecated, "acl { enabled = false } enable_acl_replication = false");
 
         assertThat(flatten(DebugConfig.of(implied, "id")))
                 .containsEntry("ACLsEnabled", "true")

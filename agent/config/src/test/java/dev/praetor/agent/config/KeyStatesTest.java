@@ -3,12 +3,15 @@ package dev.praetor.agent.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.agent.config.key.AuditKeys;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.build.GeneratedFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +80,7 @@ class KeyStatesTest {
     private static final Pattern NO_EFFECT =
             Pattern.compile("praetor/agent/config/(key/|Debug|ConfigBuilder|\\w+Rules)");
 
-    private final Set<String> readKeys = new HashSet<>();
+    private final Set<Key<?>> readKeys = new HashSet<>();
 
     /** Searches the sources, because most features are in modules that depend on this one. */
     @BeforeAll
@@ -86,10 +89,19 @@ class KeyStatesTest {
             String source = Files.readString(file);
             for (MatchResult use : CONSTANT.matcher(source).results().toList()) {
                 String owner = Key.class.getPackageName() + "." + use.group(1);
-                if (source.contains("import " + owner + ";")
-                        && Class.forName(owner).getField(use.group(2)).get(null) instanceof Key<?> key) {
-                    readKeys.add(key.name());
+                if (source.contains("import " + owner + ";")) {
+                    addReadKeys(Class.forName(owner).getField(use.group(2)).get(null));
                 }
+            }
+        }
+    }
+
+    private void addReadKeys(Object constant) throws IllegalAccessException {
+        if (constant instanceof Key<?> key) {
+            readKeys.add(key);
+        } else if (constant instanceof GossipKeys.Tuning) {
+            for (Field field : constant.getClass().getFields()) {
+                addReadKeys(field.get(constant));
             }
         }
     }
@@ -129,12 +141,12 @@ class KeyStatesTest {
             return;
         }
         if (row.state().equals("read")) {
-            assertThat(readKeys).contains(row.key());
+            assertThat(readKeys).extracting(Key::name).contains(row.key());
             return;
         }
         RuntimeConfig without = ConfigFixture.dev(row.prerequisites());
         RuntimeConfig with = ConfigFixture.dev(row.prerequisites(), row.fragment());
-        boolean changes = !typed(with).equals(typed(without));
+        boolean changes = !visible(with).equals(visible(without));
         boolean warnsUnsupported =
                 with.unimplemented().size() > without.unimplemented().size();
         String warnings = String.join("\n", with.warnings());
@@ -148,26 +160,23 @@ class KeyStatesTest {
         }
     }
 
-    private static List<Object> typed(RuntimeConfig config) {
+    /** Returns the values that features can see: the keys that they read, and the derived values. */
+    private List<Object> visible(RuntimeConfig config) {
         return List.of(
+                // The sinks' fields count only if they change the audit configuration.
+                readKeys.stream()
+                        .filter(key -> !key.equals(AuditKeys.SINKS))
+                        .map(config::get)
+                        .toList(),
+                TelemetryRules.filters(config.settings()),
                 AuditConfig.of(config.settings(), _ -> {}),
                 config.node(),
-                config.acl(),
                 config.network(),
-                config.gossip(),
-                config.http(),
+                config.remote(),
                 config.ui(),
-                config.dns(),
                 config.tls(),
-                config.unixSockets(),
-                config.checkRules(),
                 config.consensus(),
-                config.logging(),
-                config.syslog(),
                 config.requestLimits(),
-                config.shutdown(),
-                config.telemetry(),
-                config.watches(),
                 config.autoReload());
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.agent.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.agent.config.key.LogKeys;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,7 +14,8 @@ class LimitsAndSyslogTest {
     @Test
     void hasDefaults() throws ConfigException {
         RuntimeConfig config = ConfigFixture.dev();
-        assertThat(config.syslog()).isEqualTo(new SyslogSettings(false, "LOCAL0", "consul"));
+        assertThat(config.get(LogKeys.ENABLE_SYSLOG)).isFalse();
+        assertThat(config.get(LogKeys.SYSLOG_FACILITY)).isEqualTo("LOCAL0");
         assertThat(config.requestLimits())
                 .isEqualTo(new RequestLimits(
                         RequestLimits.Mode.DISABLED, Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY));
@@ -24,7 +26,8 @@ class LimitsAndSyslogTest {
         RuntimeConfig config = ConfigFixture.dev(
                 "enable_syslog = true syslog_facility = \"daemon\"",
                 "limits { request_limits { mode = \"permissive\" read_rate = 100 write_rate = 2.5 } }");
-        assertThat(config.syslog()).isEqualTo(new SyslogSettings(true, "DAEMON", "consul"));
+        assertThat(config.get(LogKeys.ENABLE_SYSLOG)).isTrue();
+        assertThat(config.get(LogKeys.SYSLOG_FACILITY)).isEqualTo("daemon");
         assertThat(config.requestLimits()).isEqualTo(new RequestLimits(RequestLimits.Mode.PERMISSIVE, 100, 2.5));
     }
 }

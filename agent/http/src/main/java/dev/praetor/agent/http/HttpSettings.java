@@ -1,31 +1,28 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.agent.config.NetworkConfig;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.DnsKeys;
+import dev.praetor.agent.config.key.HttpKeys;
+import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.base.socket.Subnet;
 import dev.praetor.protocol.settings.QueryTimes;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP API settings (config.md, {@code http_config}, {@code limits}). Immutable.
+ * The HTTP API's settings, in the form that it uses for each request. {@link HttpKeys} describes them. Immutable.
  *
- * @param responseHeaders {@code http_config.response_headers}, added to every response except redirects, profiles and
- *     parser 400s. Names are in Go's canonical form; framing headers and invalid names are dropped
- * @param blockEndpoints {@code http_config.block_endpoints}: path prefixes that return 403
- * @param allowWriteFrom {@code http_config.allow_write_http_from}: the clients that may use methods other than GET,
- *     HEAD and OPTIONS; empty allows all
- * @param maxHeaderBytes {@code http_config.max_header_bytes}: the limit for the request line and headers; 0 means 1 MB
- * @param useCache {@code http_config.use_cache}: whether {@code ?cached} is honored
- * @param discoveryMaxStale {@code http_config.discovery_max_stale}; zero disables it
- * @param kvMaxValueSize the maximum size of a KV value in bytes
- * @param txnMaxRequestLength the maximum size of a transaction body in bytes
- * @param maxConnectionsPerClient the connection limit per address; 0 for no limit
- * @param handshakeTimeout {@code limits.https_handshake_timeout}; zero for no limit
+ * @param responseHeaders added to every response except redirects, profiles and parser 400s. Names are in Go's
+ *     canonical form; framing headers and invalid names are dropped
+ * @param allowWriteFrom the clients that may use methods other than GET, HEAD and OPTIONS; empty allows all
+ * @param maxHeaderBytes the limit for the request line and headers
  * @param alwaysPretty whether JSON is always indented, as with {@code -dev}
- * @param unprintableFilter whether paths with unprintable characters are rejected
  * @param defaultAclPolicy {@code allow} or {@code deny}, sent in every response
  * @param translateWanAddresses whether {@code X-Consul-Translate-Addresses} is sent
- * @param queryTimes the wait times of blocking queries
  * @param hosts the domains, including subdomains, allowed in {@code Host} besides this machine's names; {@code null}
  *     allows any
  * @param timeouts the time limits of new connections
@@ -60,25 +57,61 @@ public record HttpSettings(
         txnMaxRequestLength = Math.max(txnMaxRequestLength, kvMaxValueSize);
     }
 
-    /** Consul's defaults. */
+    /** Returns the settings of an empty configuration. */
     public static HttpSettings defaults() {
+        return of(Settings.DEFAULTS, false, true, QueryTimes.DEFAULT, null);
+    }
+
+    /**
+     * Reads the settings.
+     *
+     * @param startup supplies the ACL policy and the listeners, which are not reloadable
+     */
+    public static HttpSettings of(RuntimeConfig startup, RuntimeConfig current) {
+        boolean dev = startup.node().devMode();
+        List<String> hosts = dev && isOnLoopbackOnly(startup.network())
+                ? List.of(startup.node().name(), startup.get(DnsKeys.DOMAIN), startup.get(DnsKeys.ALT_DOMAIN))
+                : null;
+        return of(current.settings(), dev, startup.allowsByDefault(), current.queryTimes(), hosts);
+    }
+
+    private static HttpSettings of(
+            Settings settings,
+            boolean dev,
+            boolean allowByDefault,
+            QueryTimes queryTimes,
+            @Nullable List<String> hosts) {
         return new HttpSettings(
-                List.of(),
-                List.of(),
-                List.of(),
-                0,
-                true,
-                Duration.ZERO,
-                512 * 1024,
-                512 * 1024,
-                200,
-                Duration.ofSeconds(5),
-                false,
-                true,
-                "allow",
-                false,
-                QueryTimes.DEFAULT,
-                null,
-                HttpTimeouts.NONE);
+                settings.get(HttpKeys.RESPONSE_HEADERS).entrySet().stream()
+                        .map(each -> new Response.Header(each.getKey(), each.getValue()))
+                        .toList(),
+                settings.get(HttpKeys.BLOCK_ENDPOINTS),
+                settings.get(HttpKeys.ALLOW_WRITE_HTTP_FROM).stream()
+                        .map(Subnet::of)
+                        .toList(),
+                settings.get(HttpKeys.MAX_HEADER_BYTES),
+                settings.get(HttpKeys.USE_CACHE),
+                settings.get(HttpKeys.DISCOVERY_MAX_STALE),
+                settings.get(HttpKeys.KV_MAX_VALUE_SIZE),
+                settings.get(HttpKeys.TXN_MAX_REQ_LEN),
+                settings.get(HttpKeys.MAX_CONNS_PER_CLIENT),
+                settings.get(HttpKeys.HTTPS_HANDSHAKE_TIMEOUT),
+                dev,
+                !settings.get(HttpKeys.DISABLE_UNPRINTABLE_FILTER),
+                allowByDefault ? "allow" : "deny",
+                settings.get(NetworkKeys.TRANSLATE_WAN_ADDRS),
+                queryTimes,
+                hosts,
+                new HttpTimeouts(
+                        settings.get(HttpKeys.READ_HEADER_TIMEOUT),
+                        settings.get(HttpKeys.READ_TIMEOUT),
+                        settings.get(HttpKeys.WRITE_TIMEOUT),
+                        settings.get(HttpKeys.IDLE_TIMEOUT)));
+    }
+
+    private static boolean isOnLoopbackOnly(NetworkConfig network) {
+        return Stream.concat(network.http().stream(), network.https().stream())
+                .allMatch(
+                        address -> address.startsWith("unix:") || address.startsWith("127.") || address.equals("::1"));
     }
 }

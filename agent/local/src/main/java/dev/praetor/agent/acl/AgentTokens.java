@@ -1,6 +1,8 @@
 package dev.praetor.agent.acl;
 
-import dev.praetor.agent.config.AclConfig;
+import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.Key;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -58,15 +60,17 @@ public final class AgentTokens {
      * Loads the configured tokens at startup and on each reload. Tokens set through the API are dropped unless
      * persisted. Persisted tokens take precedence over configured tokens.
      */
-    public void load(AclConfig acl) {
+    public void load(Settings settings) {
         List<String> before;
         synchronized (this) {
             before = registrationTokens();
-            file = acl.persistence() && dataDirectory != null ? TokenFile.in(dataDirectory) : null;
+            file = settings.get(AclKeys.ENABLE_TOKEN_PERSISTENCE) && dataDirectory != null
+                    ? TokenFile.in(dataDirectory)
+                    : null;
             Map<AgentToken, String> persisted = file == null ? Map.of() : file.read();
             Map<AgentToken, StoredToken> updated = new EnumMap<>(AgentToken.class);
             for (AgentToken each : AgentToken.values()) {
-                String configured = configured(acl.tokens(), each);
+                String configured = settings.get(key(each));
                 String fromApi = persisted.get(each);
                 updated.put(
                         each, fromApi == null ? new StoredToken(configured, false) : new StoredToken(fromApi, true));
@@ -93,14 +97,14 @@ public final class AgentTokens {
         }
     }
 
-    private static String configured(AclConfig.Tokens tokens, AgentToken kind) {
+    private static Key<String> key(AgentToken kind) {
         return switch (kind) {
-            case DEFAULT -> tokens.standard();
-            case AGENT -> tokens.agent();
-            case RECOVERY -> tokens.recovery();
-            case REPLICATION -> tokens.replication();
-            case REGISTRATION -> tokens.registration();
-            case DNS -> tokens.dns();
+            case DEFAULT -> AclKeys.DEFAULT_TOKEN;
+            case AGENT -> AclKeys.AGENT_TOKEN;
+            case RECOVERY -> AclKeys.RECOVERY_TOKEN;
+            case REPLICATION -> AclKeys.REPLICATION_TOKEN;
+            case REGISTRATION -> AclKeys.REGISTRATION_TOKEN;
+            case DNS -> AclKeys.DNS_TOKEN;
         };
     }
 

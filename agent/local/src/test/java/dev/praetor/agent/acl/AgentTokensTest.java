@@ -1,10 +1,10 @@
 package dev.praetor.agent.acl;
 
-import static dev.praetor.agent.acl.AclFixture.acl;
-import static dev.praetor.agent.acl.AclFixture.tokens;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.AclKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class AgentTokensTest {
 
     private AgentTokens loadTokens(boolean persistence) {
         AgentTokens tokens = new AgentTokens(directory);
-        tokens.load(acl(persistence, tokens("standard", "", "rescue", "")));
+        tokens.load(acl(persistence, "standard").with(AclKeys.RECOVERY_TOKEN, "rescue"));
         return tokens;
     }
 
@@ -86,7 +86,7 @@ class AgentTokensTest {
         restarted.set(AgentToken.DEFAULT, "");
         assertThat(file()).hasContent("{\"dns\":\"names\"}");
         assertThat(restarted.ofRequests()).isEmpty();
-        restarted.load(acl(true, tokens("standard", "", "", "")));
+        restarted.load(acl(true, "standard"));
         assertThat(restarted.ofRequests()).isEqualTo("standard");
     }
 
@@ -94,7 +94,7 @@ class AgentTokensTest {
     void reloadRestoresConfiguredTokensWithoutPersistence() throws IOException {
         AgentTokens tokens = loadTokens(false);
         tokens.set(AgentToken.DEFAULT, "set");
-        tokens.load(acl(false, tokens("changed", "", "", "")));
+        tokens.load(acl(false, "changed"));
         assertThat(tokens.ofRequests()).isEqualTo("changed");
         assertThat(file()).doesNotExist();
     }
@@ -139,7 +139,7 @@ class AgentTokensTest {
         assertThat(notified).hasValue(0);
         tokens.set(AgentToken.AGENT, "own");
         assertThat(notified).hasValue(1);
-        tokens.load(acl(false, tokens("standard", "", "", "")));
+        tokens.load(acl(false, "standard"));
         assertThat(notified).hasValue(2);
     }
 
@@ -163,5 +163,11 @@ class AgentTokensTest {
     })
     void recognizesApiTokenNames(String name, AgentToken token) {
         assertThat(AgentToken.of(name)).isEqualTo(token);
+    }
+
+    private static Settings acl(boolean persistence, String defaultToken) {
+        return Settings.DEFAULTS
+                .with(AclKeys.ENABLE_TOKEN_PERSISTENCE, persistence)
+                .with(AclKeys.DEFAULT_TOKEN, defaultToken);
     }
 }

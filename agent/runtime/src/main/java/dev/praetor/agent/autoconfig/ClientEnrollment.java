@@ -117,7 +117,7 @@ public final class ClientEnrollment implements AutoCloseable {
         BooleanSupplier needed = () -> stored == null || !isValid(stored.certificates());
         if (needed.getAsBoolean()) {
             AgentTokens tokens = new AgentTokens(config.node().dataDirectory());
-            tokens.load(config.acl());
+            tokens.load(config.settings());
             request(tokens::ofAgent, needed);
         }
         if (stored != null && response == null) {

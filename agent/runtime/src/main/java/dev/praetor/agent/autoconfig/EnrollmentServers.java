@@ -24,7 +24,7 @@ record EnrollmentServers(List<String> entries, String port, boolean keepPorts) {
     static EnrollmentServers of(RuntimeConfig config, boolean autoConfig) throws StartException {
         List<String> entries = autoConfig
                 ? config.settings().get(EnrollmentKeys.SERVER_ADDRESSES)
-                : config.gossip().lan().join();
+                : config.remote().lan();
         if (entries.stream().allMatch(entry -> DiscoverSpec.isSpec(entry) && DiscoverSpec.problem(entry) != null)) {
             throw new StartException((autoConfig ? "auto_config.server_addresses" : "auto_encrypt.tls: retry_join")
                     + " must contain a server's address or host name, or a valid cloud auto-join entry");

@@ -7,10 +7,11 @@ import dev.praetor.agent.autoconfig.AutoConfigResponse.Gossip;
 import dev.praetor.agent.autoconfig.AutoConfigResponse.Roots;
 import dev.praetor.agent.autoconfig.AutoConfigResponse.Tls;
 import dev.praetor.agent.autoconfig.AutoConfigResponse.Tokens;
-import dev.praetor.agent.config.AclConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoAddress;
@@ -102,7 +103,7 @@ public final class ServerEnrollment implements Enrollment {
     /** The token comes last, so that a rejected request leaves none behind. */
     private Reply<Bytes> respond(
             String node, @Nullable IssuedCert issued, IndexedCARoots roots, Credentials credentials) {
-        Reply<String> agentToken = config.acl().enabled() ? credentials.token(node) : Reply.of("");
+        Reply<String> agentToken = config.get(AclKeys.ENABLED) ? credentials.token(node) : Reply.of("");
         return agentToken.map(token -> Bytes.wrap(AutoConfigProto.RESPONSE.encode(
                 new AutoConfigResponse(settings(node, token), Roots.of(roots), issued, tls.internalCas()))));
     }
@@ -125,20 +126,19 @@ public final class ServerEnrollment implements Enrollment {
     }
 
     private Config settings(String node, String token) {
-        AclConfig acl = config.acl();
         TlsConfig.Listener rpc = config.tls().internalRpc();
         return new Config(
                 config.node().datacenter(),
                 config.node().primaryDatacenter(),
                 node,
                 new Acl(
-                        acl.enabled(),
-                        GoDuration.format(acl.policyTtl()),
-                        GoDuration.format(acl.roleTtl()),
-                        GoDuration.format(acl.tokenTtl()),
-                        acl.downPolicy(),
-                        acl.allowByDefault() ? "allow" : "deny",
-                        acl.keyList(),
+                        config.get(AclKeys.ENABLED),
+                        GoDuration.format(config.get(AclKeys.POLICY_TTL)),
+                        GoDuration.format(config.get(AclKeys.ROLE_TTL)),
+                        GoDuration.format(config.get(AclKeys.TOKEN_TTL)),
+                        config.get(AclKeys.DOWN_POLICY),
+                        config.allowsByDefault() ? "allow" : "deny",
+                        config.get(AclKeys.ENABLE_KEY_LIST_POLICY),
                         new Tokens(token)),
                 gossip(),
                 new Tls(
@@ -157,8 +157,8 @@ public final class ServerEnrollment implements Enrollment {
         Encryption encryption = lan.encrypted()
                 ? new Encryption(
                         lan.primaryKey(),
-                        config.gossip().verifyIncoming(),
-                        config.gossip().verifyOutgoing())
+                        config.get(GossipKeys.ENCRYPT_VERIFY_INCOMING),
+                        config.get(GossipKeys.ENCRYPT_VERIFY_OUTGOING))
                 : null;
         return new Gossip(encryption, servers);
     }

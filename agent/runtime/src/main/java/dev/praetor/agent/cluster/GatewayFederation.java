@@ -1,6 +1,7 @@
 package dev.praetor.agent.cluster;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.discover.Discovery;
 import dev.praetor.base.go.GoAddress;
@@ -62,10 +63,9 @@ public final class GatewayFederation implements Tunnel {
         this.primary = config.node().primaryDatacenter();
         this.timers = timers;
         this.primaryGateways = new PrimaryGateways(
-                config.gossip().primaryGateways(), entries -> new Discovery("WAN", timers).resolve(entries));
+                config.remote().primaryGateways(), entries -> new Discovery("WAN", timers).resolve(entries));
         Duration shorter = Collections.min(List.of(
-                config.settings().get(MeshKeys.PRIMARY_GATEWAYS_INTERVAL),
-                config.gossip().wan().joinInterval()));
+                config.settings().get(MeshKeys.PRIMARY_GATEWAYS_INTERVAL), config.get(GossipKeys.RETRY_INTERVAL_WAN)));
         this.interval = shorter.isPositive() ? shorter : MeshKeys.PRIMARY_GATEWAYS_INTERVAL.defaultValue();
     }
 

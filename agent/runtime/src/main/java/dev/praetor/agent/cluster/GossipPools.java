@@ -1,12 +1,11 @@
 package dev.praetor.agent.cluster;
 
-import dev.praetor.agent.config.GossipConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.ServerKeys;
-import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.task.ParallelTasks;
 import dev.praetor.base.time.Timers;
@@ -19,7 +18,6 @@ import dev.praetor.gossip.cluster.LoggedJoin;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.gossip.cluster.RaftClusters;
-import dev.praetor.gossip.swim.PoolTimings;
 import dev.praetor.server.members.Advertisement;
 import dev.praetor.server.members.ClientLog;
 import dev.praetor.server.members.ClientTags;
@@ -31,7 +29,6 @@ import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.members.WanFloodJoiner;
 import dev.praetor.server.members.WanRule;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +99,7 @@ public final class GossipPools implements AutoCloseable {
                 ports.serfWan(),
                 config.node().bootstrap(),
                 config.node().bootstrapExpect(),
-                config.acl().enabled(),
+                config.get(AclKeys.ENABLED),
                 tls);
         GatewayFederation federation = GatewayFederation.of(config, timers);
         PoolHub events = new PoolHub();
@@ -116,10 +113,7 @@ public final class GossipPools implements AutoCloseable {
         Advertisement advertisement = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
                 ? Advertisement.besideConsul(datacenter, allTags, stage)
                 : new Advertisement(
-                        datacenter,
-                        allTags,
-                        stage,
-                        !config.gossip().lan().join().isEmpty());
+                        datacenter, allTags, stage, !config.remote().lan().isEmpty());
         events.add(new ServerLog(false));
         events.add(advertisement);
         AtomicReference<BooleanSupplier> reserved = new AtomicReference<>(() -> false);
@@ -128,7 +122,7 @@ public final class GossipPools implements AutoCloseable {
                 name,
                 nodeId,
                 () -> Objects.requireNonNull(reserved.get()).getAsBoolean());
-        Pool lan = lan(config).open(advertisement.currentTags(), rule, events, metrics);
+        Pool lan = PoolOptions.lan(config).open(advertisement.currentTags(), rule, events, metrics);
         stage.setLanPool(lan);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
@@ -140,18 +134,18 @@ public final class GossipPools implements AutoCloseable {
             if (ports.serfWan() >= 0) {
                 wanEvents.add(new ServerLog(true));
                 wanEvents.add(advertisement);
-                wan = wan(config).open(PraetorTag.addTo(tags.wan()), new WanRule(), federation, wanEvents, metrics);
+                wan = PoolOptions.wan(config)
+                        .open(PraetorTag.addTo(tags.wan()), new WanRule(), federation, wanEvents, metrics);
                 stage.setWanPool(wan);
             }
         } catch (IOException | RuntimeException failure) {
             lan.close();
             throw failure;
         }
-        GossipConfig gossip = config.gossip();
         WanJoin wanJoin = wan == null
                 ? null
                 : new WanJoin(
-                        retryJoin("WAN", wan, gossip.wan(), () -> {}, timers, fatal),
+                        retryJoin(wanPlan(config), wan, () -> {}, timers, fatal),
                         new WanFloodJoiner(datacenter, lan, events, wan, timers),
                         wan,
                         federation);
@@ -164,7 +158,7 @@ public final class GossipPools implements AutoCloseable {
         return new GossipPools(
                 new Pools(lan, events, wan, wanEvents),
                 servers,
-                retryJoin("LAN", lan, gossip.lan(), attempted, timers, fatal),
+                retryJoin(lanPlan(config), lan, attempted, timers, fatal),
                 wanJoin,
                 advertisement::setTag,
                 null,
@@ -234,7 +228,7 @@ public final class GossipPools implements AutoCloseable {
         Map<String, String> lanTags = PraetorTag.addTo(EnrollmentTag.addTo(tags.lan(), enrollmentId));
         PoolHub events = new PoolHub();
         events.add(new ClientLog());
-        Pool lan = lan(config)
+        Pool lan = PoolOptions.lan(config)
                 .open(lanTags, new LanRule(datacenter, config.node().name(), nodeId, () -> false), events, metrics);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
@@ -243,12 +237,9 @@ public final class GossipPools implements AutoCloseable {
         RecoveryWitness witness = new RecoveryWitness(lan, lanTags);
         events.add(witness);
         witness.refresh();
-        RetryJoin join = retryJoin("LAN", lan, config.gossip().lan(), () -> {}, timers, fatal);
+        RetryJoin join = retryJoin(lanPlan(config), lan, () -> {}, timers, fatal);
         ServerRediscovery rediscovery = new ServerRediscovery(
-                plan("LAN", config.gossip().lan()),
-                () -> servers.alive().isEmpty(),
-                AutoJoin.of("LAN", lan, timers),
-                timers);
+                lanPlan(config), () -> servers.alive().isEmpty(), AutoJoin.of("LAN", lan, timers), timers);
         return new GossipPools(
                 new Pools(lan, events, null, new PoolHub()),
                 servers,
@@ -260,72 +251,34 @@ public final class GossipPools implements AutoCloseable {
     }
 
     private static RetryJoin retryJoin(
-            String cluster,
-            Pool pool,
-            GossipConfig.Pool config,
-            Runnable attempted,
-            Timers timers,
-            FatalErrorHandler fatal) {
+            RetryJoin.Plan plan, Pool pool, Runnable attempted, Timers timers, FatalErrorHandler fatal) {
         return new RetryJoin(
-                plan(cluster, config),
-                AutoJoin.of(cluster, pool, timers),
+                plan,
+                AutoJoin.of(plan.cluster(), pool, timers),
                 timers,
                 attempted,
                 reason -> fatal.fatal(reason, new JoinExhaustedException(reason)));
     }
 
-    private static RetryJoin.Plan plan(String cluster, GossipConfig.Pool config) {
-        return new RetryJoin.Plan(cluster, config.join(), config.joinInterval(), config.joinAttempts());
+    private static RetryJoin.Plan lanPlan(RuntimeConfig config) {
+        return new RetryJoin.Plan(
+                "LAN", config.remote().lan(), config.get(GossipKeys.RETRY_INTERVAL), config.get(GossipKeys.RETRY_MAX));
     }
 
-    private static PoolOptions lan(RuntimeConfig config) {
-        NetworkConfig network = config.network();
-        int port = network.ports().serfLan();
-        return new PoolOptions(
-                config.node().role(),
-                "lan",
-                config.node().name(),
-                address(network.serfLan(), port),
-                address(network.advertise(), port),
-                config.gossip(),
-                config.gossip().lan(),
-                PoolTimings.LAN,
-                file(config, "local"),
-                keyringCopy(config));
-    }
-
-    private static PoolOptions wan(RuntimeConfig config) {
-        NetworkConfig network = config.network();
-        int port = network.ports().serfWan();
-        return new PoolOptions(
-                "server",
-                "wan",
-                config.node().name() + "." + config.node().datacenter(),
-                address(network.serfWan(), port),
-                address(network.advertiseWan(), port),
-                config.gossip(),
-                config.gossip().wan(),
-                PoolTimings.WAN,
-                file(config, "remote"),
-                keyringCopy(config));
-    }
-
-    private static InetSocketAddress address(String literal, int port) {
-        return new InetSocketAddress(GoAddress.of(literal), port);
-    }
-
-    /** Returns the path of a pool's files without the extension, or {@code null} if nothing is persisted. */
-    private static @Nullable Path file(RuntimeConfig config, String name) {
-        Path directory = config.node().dataDirectory();
-        return directory == null || config.node().devMode()
-                ? null
-                : directory.resolve("serf").resolve(name);
+    private static RetryJoin.Plan wanPlan(RuntimeConfig config) {
+        return new RetryJoin.Plan(
+                "WAN",
+                config.remote().wan(),
+                config.get(GossipKeys.RETRY_INTERVAL_WAN),
+                config.get(GossipKeys.RETRY_MAX_WAN));
     }
 
     /** Returns where an enrolled agent keeps a copy of its gossip keys, or null if it keeps none. */
     public static @Nullable Path keyringCopy(RuntimeConfig config) {
         String directory = config.settings().get(EnrollmentKeys.DIRECTORY);
-        return directory.isEmpty() || !config.gossip().keyringFiles() ? null : Path.of(directory, "gossip.keyring");
+        return directory.isEmpty() || config.get(GossipKeys.DISABLE_KEYRING_FILE)
+                ? null
+                : Path.of(directory, "gossip.keyring");
     }
 
     /** Returns the federation through mesh gateways, or null if it is not enabled. */

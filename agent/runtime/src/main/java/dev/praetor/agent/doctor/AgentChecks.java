@@ -2,6 +2,8 @@ package dev.praetor.agent.doctor;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.tls.CertificateExpiry;
 import dev.praetor.model.doctor.DiskUsage;
@@ -71,7 +73,7 @@ record AgentChecks(
             return Finding.warn(
                     "gossip", "Gossip is not encrypted", "Set encrypt on every agent to one key from: praetor keygen");
         }
-        return config.gossip().verifyIncoming() && config.gossip().verifyOutgoing()
+        return config.get(GossipKeys.ENCRYPT_VERIFY_INCOMING) && config.get(GossipKeys.ENCRYPT_VERIFY_OUTGOING)
                 ? Finding.ok("gossip", "Gossip is encrypted")
                 : Finding.warn(
                         "gossip",
@@ -80,11 +82,10 @@ record AgentChecks(
     }
 
     private Finding acl() {
-        return config.acl().enabled()
+        return config.get(AclKeys.ENABLED)
                 ? Finding.ok(
                         "acl",
-                        "ACLs are enabled, with the default policy "
-                                + (config.acl().allowByDefault() ? "allow" : "deny"))
+                        "ACLs are enabled, with the default policy " + (config.allowsByDefault() ? "allow" : "deny"))
                 : Finding.warn(
                         "acl",
                         "ACLs are disabled",

@@ -109,7 +109,7 @@ record GossipAccessClient(EnrolledAgent agent, GossipPools gossip) {
         List<String> previous = new ArrayList<>(gossip.pools().lan().previousMembers());
         Collections.shuffle(previous);
         return Stream.concat(
-                config.gossip().lan().join().stream().filter(entry -> !DiscoverSpec.isSpec(entry)),
+                config.remote().lan().stream().filter(entry -> !DiscoverSpec.isSpec(entry)),
                 previous.stream().limit(MAX_GUESSES));
     }
 

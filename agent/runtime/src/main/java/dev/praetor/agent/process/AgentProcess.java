@@ -8,6 +8,8 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.LogKeys;
+import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.agent.doctor.RuntimeCheck;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.agent.local.Done;
@@ -106,10 +108,10 @@ public final class AgentProcess {
             config = load();
         }
         preloader.awaitNetty();
-        Logs logs = Logs.open(config.logging(), config.syslog(), logStream);
+        Logs logs = Logs.open(config.settings(), "consul", logStream);
         String nodeId = nodeId(config);
         AgentTls tls = tls(config);
-        if (!config.logging().json()) {
+        if (!config.get(LogKeys.JSON)) {
             out.print(Banner.of(config, nodeId));
             out.flush();
         }
@@ -199,11 +201,11 @@ public final class AgentProcess {
                 reloads,
                 FatalExit.of(shutdown, AgentProcess::halt),
                 LogSystem.current());
-        Signals signals = Signals.install(config.shutdown(), shutdown, reloads::onSignal);
+        Signals signals = Signals.install(config.settings(), shutdown, reloads::onSignal);
         boolean mayPause = !config.node().server() || config.node().devMode();
         try (HeapGuard _ = HeapGuard.start(mayPause, AgentProcess::halt)) {
             StartRules.check(config);
-            PidFile pidFile = PidFile.write(config.logging().pidFile());
+            PidFile pidFile = PidFile.write(config.get(NodeKeys.PID_FILE));
             Agent agent = Agent.start(config, nodeId, tls, host);
             started.accept(agent);
             reloads.begin(agent);

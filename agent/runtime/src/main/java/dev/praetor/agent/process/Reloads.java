@@ -4,6 +4,7 @@ import dev.praetor.agent.Agent;
 import dev.praetor.agent.config.AutoReload;
 import dev.praetor.agent.config.RestartSettings;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.http.handler.agent.Reload;
 import dev.praetor.agent.start.FileFingerprints;
 import dev.praetor.agent.start.FileWatch;
@@ -111,7 +112,7 @@ final class Reloads implements Reload.Action {
             running.reload(changed);
             autoReload(changed.autoReload());
             warnings = warnAboutUnapplied(running.startupConfig(), changed);
-            setLogLevel(changed.logging().level());
+            setLogLevel(changed.get(LogKeys.LEVEL));
         } catch (StartException e) {
             throw new IllegalArgumentException(e.advice().isEmpty() ? e.text() : e.text() + "\n" + e.advice(), e);
         } finally {

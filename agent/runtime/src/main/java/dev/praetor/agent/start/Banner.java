@@ -3,7 +3,9 @@ package dev.praetor.agent.start;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.base.Build;
 import dev.praetor.base.Version;
 
@@ -41,17 +43,17 @@ public final class Banner {
         line(
                 out,
                 "Gossip Encryption",
-                Boolean.toString(!config.gossip().encrypt().isEmpty()));
+                Boolean.toString(!config.get(GossipKeys.ENCRYPT).isEmpty()));
         line(
                 out,
                 "Auto-Encrypt-TLS",
                 Boolean.toString(config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_TLS)
                         || config.settings().get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)));
-        line(out, "ACL Enabled", Boolean.toString(config.acl().enabled()));
+        line(out, "ACL Enabled", Boolean.toString(config.get(AclKeys.ENABLED)));
         if (server) {
             line(out, "Reporting Enabled", "false");
         }
-        line(out, "ACL Default Policy", config.acl().allowByDefault() ? "allow" : "deny");
+        line(out, "ACL Default Policy", config.allowsByDefault() ? "allow" : "deny");
         TlsConfig tls = config.tls();
         line(out, "HTTPS TLS", incoming(tls.https()) + outgoing(tls.https()) + version(tls.https()));
         line(out, "gRPC TLS", incoming(tls.grpc()) + version(tls.grpc()));

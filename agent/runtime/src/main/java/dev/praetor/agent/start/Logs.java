@@ -1,7 +1,7 @@
 package dev.praetor.agent.start;
 
-import dev.praetor.agent.config.LoggingConfig;
-import dev.praetor.agent.config.SyslogSettings;
+import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogLevels;
 import dev.praetor.base.log.LogSink;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import org.slf4j.event.Level;
 
 /** The agent's log outputs. Owned by the startup thread, but any thread may change the level. */
@@ -41,23 +42,32 @@ public final class Logs implements AutoCloseable {
         resources.add(owner);
     }
 
-    /** Opens the outputs. Nothing is written before {@link #start}. */
-    public static Logs open(LoggingConfig config, SyslogSettings syslog, OutputStream stream) throws StartException {
-        Logs logs = new Logs(parse(config.level()));
-        LogFormat format = config.json() ? LogFormat.JSON : LogFormat.TEXT;
+    /**
+     * Opens the outputs that the {@link LogKeys} select. Nothing is written before {@link #start}.
+     *
+     * @param tag the program's name in syslog messages
+     */
+    public static Logs open(Settings settings, String tag, OutputStream stream) throws StartException {
+        Logs logs = new Logs(parse(settings.get(LogKeys.LEVEL)));
+        boolean json = settings.get(LogKeys.JSON);
+        LogFormat format = json ? LogFormat.JSON : LogFormat.TEXT;
         StreamSink console = new StreamSink(stream, "log");
         logs.add(format, console, console);
-        if (syslog.enabled()) {
-            SyslogSink syslogSink = new SyslogSink(SyslogSink.SOCKETS, header(syslog));
-            logs.add(config.json() ? format : LogFormat.BARE_TEXT, syslogSink, syslogSink);
+        if (settings.get(LogKeys.ENABLE_SYSLOG)) {
+            SyslogSink syslogSink = new SyslogSink(
+                    SyslogSink.SOCKETS,
+                    new SyslogHeader(
+                            facility(settings), tag, ProcessHandle.current().pid()));
+            logs.add(json ? format : LogFormat.BARE_TEXT, syslogSink, syslogSink);
         }
-        if (!config.file().isEmpty()) {
+        if (!settings.get(LogKeys.FILE).isEmpty()) {
+            Duration rotation = settings.get(LogKeys.ROTATE_DURATION);
             try {
                 RotatingFile file = RotatingFile.open(
-                        config.file(),
-                        config.rotateBytes(),
-                        config.rotateDuration().isZero() ? DAY : config.rotateDuration(),
-                        config.rotateMaxFiles());
+                        settings.get(LogKeys.FILE),
+                        settings.get(LogKeys.ROTATE_BYTES),
+                        rotation.isZero() ? DAY : rotation,
+                        settings.get(LogKeys.ROTATE_MAX_FILES));
                 logs.add(format, file, file);
             } catch (IOException e) {
                 throw new StartException("Failed to setup logging: " + e.getMessage());
@@ -66,14 +76,14 @@ public final class Logs implements AutoCloseable {
         return logs;
     }
 
-    /** Builds the header of syslog messages. */
-    static SyslogHeader header(SyslogSettings syslog) throws StartException {
-        SyslogFacility facility = SyslogFacility.parse(syslog.facility());
+    static SyslogFacility facility(Settings settings) throws StartException {
+        String name = settings.get(LogKeys.SYSLOG_FACILITY).toUpperCase(Locale.ROOT);
+        SyslogFacility facility = SyslogFacility.parse(name);
         if (facility == null) {
-            throw new StartException("Failed to setup logging: invalid syslog_facility: " + syslog.facility()
+            throw new StartException("Failed to setup logging: invalid syslog_facility: " + name
                     + ". Valid facilities are: " + Arrays.toString(SyslogFacility.values()));
         }
-        return new SyslogHeader(facility, syslog.name(), ProcessHandle.current().pid());
+        return facility;
     }
 
     static Level parse(String name) throws StartException {

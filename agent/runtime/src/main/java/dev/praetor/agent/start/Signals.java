@@ -1,6 +1,7 @@
 package dev.praetor.agent.start;
 
-import dev.praetor.agent.config.ShutdownConfig;
+import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.NodeKeys;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,11 +27,12 @@ public final class Signals {
      *
      * @param reload runs on SIGHUP once the agent is running
      */
-    public static Signals install(
-            ShutdownConfig shutdown, CompletableFuture<ShutdownMode> shutdownRequest, Runnable reload) {
+    public static Signals install(Settings settings, CompletableFuture<ShutdownMode> shutdownRequest, Runnable reload) {
+        boolean leaveOnInterrupt = !settings.get(NodeKeys.SKIP_LEAVE_ON_INTERRUPT);
+        boolean leaveOnTerminate = settings.get(NodeKeys.LEAVE_ON_TERMINATE);
         Signals signals = new Signals(shutdownRequest, reload);
-        ProcessSignal.handle("INT", () -> signals.onShutdownSignal("interrupt", !shutdown.skipLeaveOnInterrupt()));
-        ProcessSignal.handle("TERM", () -> signals.onShutdownSignal("terminated", shutdown.leaveOnTerminate()));
+        ProcessSignal.handle("INT", () -> signals.onShutdownSignal("interrupt", leaveOnInterrupt));
+        ProcessSignal.handle("TERM", () -> signals.onShutdownSignal("terminated", leaveOnTerminate));
         if (InheritedSignals.isIgnored(InheritedSignals.HANGUP)) {
             InheritedSignals.allowHandler(InheritedSignals.HANGUP);
         }

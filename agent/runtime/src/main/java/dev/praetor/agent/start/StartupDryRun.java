@@ -2,6 +2,8 @@ package dev.praetor.agent.start;
 
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.LogKeys;
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.agent.local.Origin;
@@ -38,9 +40,9 @@ public final class StartupDryRun {
     }
 
     private void check() throws StartException {
-        Logs.parse(config.logging().level());
-        if (config.syslog().enabled()) {
-            Logs.header(config.syslog());
+        Logs.parse(config.get(LogKeys.LEVEL));
+        if (config.get(LogKeys.ENABLE_SYSLOG)) {
+            Logs.facility(config.settings());
         }
         if (!config.node().id().isEmpty()) {
             NodeId.validate(config.node().id());
@@ -51,13 +53,13 @@ public final class StartupDryRun {
             throw new StartException(String.valueOf(e.getMessage()));
         }
         StartRules.checkSettings(config);
-        for (Map<String, Object> each : config.services()) {
+        for (Map<String, Object> each : config.get(ServiceKeys.SERVICES)) {
             checkService(ConfiguredDefinitions.service(each));
         }
-        for (Map<String, Object> each : config.checks()) {
+        for (Map<String, Object> each : config.get(ServiceKeys.CHECKS)) {
             check(ConfiguredDefinitions.check(each));
         }
-        for (Map<String, Object> each : config.watches()) {
+        for (Map<String, Object> each : config.get(ServiceKeys.WATCHES)) {
             try {
                 ConfiguredWatch.parse(each, warning -> {});
             } catch (WatchException e) {
@@ -91,8 +93,8 @@ public final class StartupDryRun {
         boolean command = CheckKind.running(check.probe()).runsCommand();
         return command
                 ? new ScriptPermission(
-                                config.checkRules().scripts(),
-                                config.checkRules().localScripts())
+                                config.get(ServiceKeys.ENABLE_SCRIPT_CHECKS),
+                                config.get(ServiceKeys.ENABLE_LOCAL_SCRIPT_CHECKS))
                         .rejection(Origin.CONFIG)
                 : null;
     }

@@ -2,6 +2,7 @@ package dev.praetor.agent.tls;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
+import dev.praetor.agent.config.key.DnsKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.Identity;
@@ -242,7 +243,7 @@ public final class AgentTls {
         InternalTls rpc = InternalTls.of(
                 config,
                 runtimeConfig.node().datacenter(),
-                domain(runtimeConfig.dns().domain()),
+                domain(runtimeConfig.get(DnsKeys.DOMAIN)),
                 internal.identity(),
                 internal.cas(),
                 auto,

@@ -2,6 +2,8 @@ package dev.praetor.agent.xds;
 
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.DnsKeys;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.http.AclGuard;
@@ -177,7 +179,7 @@ public final class AgentMesh {
                 config.node().name(),
                 config.node().datacenter(),
                 config.network().advertise(),
-                Stream.of(config.dns().domain(), config.dns().altDomain())
+                Stream.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN))
                         .filter(domain -> !domain.isEmpty())
                         .map(domain -> domain.endsWith(".") ? domain : domain + ".")
                         .toList(),
@@ -192,7 +194,7 @@ public final class AgentMesh {
     }
 
     private Grants grants(@Nullable ServerNode server) {
-        if (!config.acl().enabled()) {
+        if (!config.get(AclKeys.ENABLED)) {
             return Grants.UNLIMITED;
         }
         return server == null

@@ -112,7 +112,7 @@ final class ClusterSettings {
 
     /** Returns the DNS domain as certificates have it. */
     static String domain(RuntimeConfig config) {
-        String domain = config.dns().domain();
+        String domain = config.get(DnsKeys.DOMAIN);
         return domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain;
     }
 

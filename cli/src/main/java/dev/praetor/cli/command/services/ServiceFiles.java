@@ -5,6 +5,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class ServiceFiles {
                 new ConfigSources(true, Map.of(), Map.of(), paths, "", List.of(), List.of(), "localhost");
         RuntimeConfig config = ConfigLoader.load(sources, HostAddresses.ofThisMachine());
         config.warnings().forEach(terminal.error()::println);
-        return config.services();
+        return config.get(ServiceKeys.SERVICES);
     }
 
     /** Returns a string field of a service, or an empty string if it is missing. */

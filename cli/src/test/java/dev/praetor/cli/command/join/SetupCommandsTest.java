@@ -10,6 +10,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.base.pki.Certificate;
@@ -86,7 +87,7 @@ class SetupCommandsTest {
                 .as("a server that loses its data must not start a second cluster")
                 .isFalse();
         assertThat(config.network().ports().https()).isEqualTo(9501);
-        assertThat(config.acl().enabled() && !config.acl().allowByDefault()).isTrue();
+        assertThat(config.get(AclKeys.ENABLED) && !config.allowsByDefault()).isTrue();
         assertThat(config.tls().internalRpc().verifyIncoming()
                         && config.tls().internalRpc().verifyServerHostname())
                 .isTrue();

@@ -4,10 +4,9 @@ import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
-import dev.praetor.agent.config.DnsConfig;
 import dev.praetor.agent.config.HostAddresses;
+import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.dns.DnsSettings;
-import dev.praetor.agent.dns.DnsSettingsFactory;
 import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
@@ -57,9 +56,8 @@ final class TestDns implements AutoCloseable {
     static DnsSettings settings(String fragment) throws ConfigException {
         ConfigSources sources =
                 new ConfigSources(true, Map.of(), Map.of(), List.of(), "", List.of(fragment), List.of(), "host");
-        DnsConfig config =
-                ConfigLoader.load(sources, HostAddresses.ofThisMachine()).dns();
-        return DnsSettingsFactory.from(config, config, "dc1", false);
+        RuntimeConfig config = ConfigLoader.load(sources, HostAddresses.ofThisMachine());
+        return DnsSettings.of(config, config);
     }
 
     /** Applies new settings. */

@@ -2,6 +2,7 @@ package dev.praetor.agent.http.page;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.MeshKeys;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ final class ConsulSettings {
     static Map<String, Object> of(RuntimeConfig agent, UiConfig ui) {
         Map<String, Object> values = new HashMap<>();
         values.put("ContentPath", ui.address());
-        values.put("ACLsEnabled", agent.acl().enabled());
+        values.put("ACLsEnabled", agent.get(AclKeys.ENABLED));
         values.put("HCPEnabled", false);
         values.put("PeeringEnabled", agent.settings().get(MeshKeys.PEERING_ENABLED));
         values.put("LocalDatacenter", agent.node().datacenter());

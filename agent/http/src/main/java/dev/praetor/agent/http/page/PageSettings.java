@@ -2,6 +2,8 @@ package dev.praetor.agent.http.page;
 
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.UiConfig;
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.DnsKeys;
 import dev.praetor.base.Build;
 import dev.praetor.base.Version;
 import dev.praetor.base.json.JsonTree;
@@ -26,11 +28,11 @@ final class PageSettings {
         text(out, "datacenter", agent.node().datacenter());
         text(out, "primaryDatacenter", agent.node().primaryDatacenter());
         text(out, "node", agent.node().name());
-        text(out, "dnsDomain", agent.dns().domain());
+        text(out, "dnsDomain", agent.get(DnsKeys.DOMAIN));
         text(out, "version", Version.RELEASE);
         text(out, "praetorVersion", Build.current().version());
         text(out, "praetorCommit", Build.current().commit());
-        flag(out, "aclsEnabled", agent.acl().enabled());
+        flag(out, "aclsEnabled", agent.get(AclKeys.ENABLED));
         text(out, "metricsProvider", ui.metricsProvider());
         out.key("metricsProviderOptions");
         out.any(options(ui));

@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.connect.proxy;
 
-import dev.praetor.agent.config.LoggingConfig;
-import dev.praetor.agent.config.SyslogSettings;
+import dev.praetor.agent.config.Settings;
+import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.start.Logs;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.cli.client.ClientException;
@@ -18,7 +18,6 @@ import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -57,8 +56,8 @@ public final class ProxyCommand implements Command {
             return fail(terminal, "Should have no non-flag arguments.");
         }
         ConsulClient agent = CommandSetup.connect(client, "==> Error connecting to Consul agent", terminal);
-        LoggingConfig logging = new LoggingConfig(logLevel.get(), logJson.get(), "", 0, Duration.ZERO, 0, "");
-        try (Logs logs = Logs.open(logging, new SyslogSettings(false, "", ""), terminal.rawOut())) {
+        Settings logging = Settings.DEFAULTS.with(LogKeys.LEVEL, logLevel.get()).with(LogKeys.JSON, logJson.get());
+        try (Logs logs = Logs.open(logging, "consul", terminal.rawOut())) {
             terminal.out().println("==> Consul Connect proxy starting...");
             serve(agent, terminal, logs);
         } catch (StartException e) {

@@ -1,6 +1,7 @@
 package dev.praetor.agent.http.handler.leaf;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.model.intention.Intention;
 
@@ -16,7 +17,7 @@ public record IntentionDefault(boolean allow, String reason) {
         String policy = config.settings().get(MeshKeys.DEFAULT_INTENTION_POLICY);
         return policy.isEmpty()
                 ? new IntentionDefault(
-                        !config.acl().enabled() || config.acl().allowByDefault(), "Default behavior configured by ACLs")
+                        !config.get(AclKeys.ENABLED) || config.allowsByDefault(), "Default behavior configured by ACLs")
                 : new IntentionDefault(policy.equals(Intention.ALLOW), "Default intention policy");
     }
 }
