@@ -5,11 +5,8 @@ import dev.praetor.model.history.HistoryObjects;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.history.Subjects;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.SequencedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -46,23 +43,7 @@ public final class Diff {
      * @param after the end of the previous page, or null
      */
     public JournalView.Page page(@Nullable Position after, int limit) {
-        Map<Position, HistoryRecord> merged = new TreeMap<>(Comparator.reverseOrder());
-        ReadBudget budget = new ReadBudget();
-        for (Section section : selection.sections()) {
-            PageBuilder candidates = new PageBuilder(limit, MAX_BYTES);
-            scan(section, after, record -> {
-                budget.charge(record.size());
-                merged.put(Position.of(record), record);
-                return candidates.offer(record);
-            });
-        }
-        PageBuilder page = new PageBuilder(limit, MAX_BYTES);
-        for (HistoryRecord record : merged.values()) {
-            if (!page.offer(record)) {
-                break;
-            }
-        }
-        return page.build();
+        return PageBuilder.merge(selection.sections(), true, limit, MAX_BYTES, (section, visitor) -> scan(section, after, visitor));
     }
 
     private void scan(Section section, @Nullable Position after, Predicate<HistoryRecord> visitor) {

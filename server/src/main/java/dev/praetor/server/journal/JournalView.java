@@ -12,13 +12,11 @@ import dev.praetor.state.history.Subjects;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -297,27 +295,7 @@ public final class JournalView {
 
     /** Returns a page that ends once it holds {@code maxBytes}. */
     public Page page(Selection selection, Range range, Predicate<HistoryRecord> filter, int limit, int maxBytes) {
-        ReadBudget budget = new ReadBudget();
-        Comparator<Position> order = range.newestFirst() ? Comparator.reverseOrder() : Comparator.naturalOrder();
-        Map<Position, HistoryRecord> merged = new TreeMap<>(order);
-        for (Section section : selection.sections()) {
-            PageBuilder candidates = new PageBuilder(limit, maxBytes);
-            scan(section, selection, range, record -> {
-                if (!filter.test(record)) {
-                    return true;
-                }
-                budget.charge(record.size());
-                merged.put(Position.of(record), record);
-                return candidates.offer(record);
-            });
-        }
-        PageBuilder page = new PageBuilder(limit, maxBytes);
-        for (HistoryRecord record : merged.values()) {
-            if (!page.offer(record)) {
-                break;
-            }
-        }
-        return page.build();
+        return PageBuilder.merge(selection.sections(), range.newestFirst(), limit, maxBytes, (section, visitor) -> scan(section, selection, range, record -> !filter.test(record) || visitor.test(record)));
     }
 
     /**
