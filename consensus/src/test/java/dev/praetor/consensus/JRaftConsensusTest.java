@@ -7,7 +7,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.time.SleepingTimers;
-import dev.praetor.consensus.jraft.InternalStateFile;
 import dev.praetor.consensus.jraft.JRaftConsensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
@@ -154,7 +153,6 @@ class JRaftConsensusTest extends DurableContract {
                     JRaftSettings.of(member(id), initial, directory.resolve(id), 1),
                     new StateMachine(),
                     recorder,
-                    InternalStateFile.INSTANCE,
                     transport,
                     member -> "127.0.0.1:8300",
                     timers,

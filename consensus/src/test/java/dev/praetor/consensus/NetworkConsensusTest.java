@@ -11,7 +11,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.util.Utils;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.jraft.AddressBook;
-import dev.praetor.consensus.jraft.InternalStateFile;
 import dev.praetor.consensus.jraft.JRaftConsensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
 import dev.praetor.consensus.jraft.net.LoopbackNetwork;
@@ -297,7 +296,6 @@ class NetworkConsensusTest extends DurableContract {
                     JRaftSettings.of(member(id), initial, directory.resolve(id), multiplier),
                     new StateMachine(),
                     recorder,
-                    InternalStateFile.INSTANCE,
                     transport,
                     addresses,
                     timers,

@@ -3,7 +3,6 @@ package dev.praetor.server;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.jraft.ConsulData;
-import dev.praetor.consensus.jraft.InternalStateFile;
 import dev.praetor.consensus.jraft.JRaftConsensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
 import dev.praetor.consensus.jraft.rpc.InProcessTransport;
@@ -52,7 +51,6 @@ final class ConsensusFactories {
                 raft,
                 machine,
                 listener,
-                InternalStateFile.INSTANCE,
                 transport == null ? new InProcessTransport(tools.timers()) : transport,
                 links == null ? id -> "" : links::address,
                 tools.timers(),

@@ -110,7 +110,6 @@ public final class JRaftConsensus implements Consensus {
             JRaftSettings settings,
             StateMachine state,
             CommitListener listener,
-            StateFile stateFile,
             RaftTransport network,
             AddressBook addresses,
             Timers timers,
@@ -128,7 +127,7 @@ public final class JRaftConsensus implements Consensus {
                 id,
                 state,
                 listener,
-                new SnapshotFiles(stateFile),
+                new SnapshotFiles(state.schema()),
                 feed,
                 observer,
                 fatal,
@@ -139,7 +138,7 @@ public final class JRaftConsensus implements Consensus {
         MetaFile meta = new MetaFile(directory, fatal);
         generation = new Generation(settings, meta, machine::snapshotIndex, fatal);
         RaftTransport transport = new FilteredTransport(network, kind -> generation.allows(kind, System.nanoTime()));
-        log = openLog(settings, state, listener, stateFile, meta, fatal);
+        log = openLog(settings, state, listener, meta, fatal);
         bootstrapVoters = Identities.isNew(settings, log)
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();
@@ -221,14 +220,13 @@ public final class JRaftConsensus implements Consensus {
             JRaftSettings settings,
             StateMachine state,
             CommitListener listener,
-            StateFile stateFile,
             RaftTransport transport,
             AddressBook addresses,
             Timers timers,
             RaftObserver observer,
             FatalErrorHandler fatal) {
         EngineOptions.disableBufferPool();
-        return new JRaftConsensus(settings, state, listener, stateFile, transport, addresses, timers, observer, fatal);
+        return new JRaftConsensus(settings, state, listener, transport, addresses, timers, observer, fatal);
     }
 
     private static void createDirectory(Path directory) {
@@ -244,13 +242,12 @@ public final class JRaftConsensus implements Consensus {
             JRaftSettings raftSettings,
             StateMachine state,
             CommitListener listener,
-            StateFile stateFile,
             MetaFile meta,
             FatalErrorHandler fatal) {
         RocksLog opened = new RocksLog(raftSettings.directory().resolve("log"), fatal);
         try {
             ConsulData.check(raftSettings, Identities.isNew(raftSettings, opened));
-            if (Recovery.run(raftSettings, opened, state, stateFile, listener)
+            if (Recovery.run(raftSettings, opened, state, listener)
                     || Identities.isNew(raftSettings, opened)) {
                 generation.forget();
             }

@@ -48,11 +48,11 @@ final class Recovery {
     /** The voters in the member's snapshot, as Raft names them. */
     private List<String> snapshotVoters = List.of();
 
-    private Recovery(JRaftSettings settings, RocksLog log, StateMachine machine, StateFile stateFile) {
+    private Recovery(JRaftSettings settings, RocksLog log, StateMachine machine) {
         this.settings = settings;
         this.log = log;
         this.machine = machine;
-        this.files = new SnapshotFiles(stateFile);
+        this.files = new SnapshotFiles(machine.schema());
     }
 
     /**
@@ -63,13 +63,13 @@ final class Recovery {
      * @throws ConsensusStartException if the file cannot be applied, in which case nothing was changed
      */
     static boolean run(
-            JRaftSettings settings, RocksLog log, StateMachine machine, StateFile stateFile, CommitListener listener) {
+            JRaftSettings settings, RocksLog log, StateMachine machine, CommitListener listener) {
         PeersFile file = new PeersFile(settings.peersDirectory());
         List<Member> members = file.read(settings.self().id());
         if (members.isEmpty()) {
             return false;
         }
-        new Recovery(settings, log, machine, stateFile).replace(members, new GuardedListener(listener));
+        new Recovery(settings, log, machine).replace(members, new GuardedListener(listener));
         file.delete();
         return true;
     }

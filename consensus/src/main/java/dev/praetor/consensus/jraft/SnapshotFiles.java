@@ -1,5 +1,7 @@
 package dev.praetor.consensus.jraft;
 
+import dev.praetor.state.snapshot.InternalSnapshot;
+import dev.praetor.state.schema.Schema;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.state.StateSnapshot;
 import java.io.BufferedInputStream;
@@ -18,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
-import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
@@ -40,10 +41,10 @@ final class SnapshotFiles {
     private static final int CHUNK = 1 << 16;
     private static final int SYNC_BYTES = 4 << 20;
 
-    private final StateFile stateFile;
+    private final Schema schema;
 
-    SnapshotFiles(StateFile stateFile) {
-        this.stateFile = stateFile;
+    SnapshotFiles(Schema schema) {
+        this.schema = schema;
     }
 
     /** The contents of a snapshot. */
@@ -60,7 +61,7 @@ final class SnapshotFiles {
             out.writeInt(MAGIC);
             out.writeInt(VERSION);
             writePartial(content.partial(), out);
-            stateFile.write(content.state(), out);
+            InternalSnapshot.write(content.state(), out);
             out.writeLong(checked.getChecksum().getValue());
             out.flush();
             raw.getChannel().force(true);
@@ -95,7 +96,7 @@ final class SnapshotFiles {
             throw new IOException("the snapshot " + file + " is truncated");
         }
         verify(file, size - TRAILER);
-        try (DataInputStream in = open(file, size - TRAILER, makeRoom)) {
+        try (DataInputStream in = open(file, makeRoom)) {
             if (in.readInt() != MAGIC) {
                 throw new IOException(file + " is not a Raft snapshot");
             }
@@ -104,7 +105,7 @@ final class SnapshotFiles {
                 throw new IOException("the snapshot " + file + " has unsupported version " + version);
             }
             PartialCommand partial = version == WITHOUT_PARTIAL ? PartialCommand.NONE : readPartial(in);
-            return new Content(stateFile.read(in), partial);
+            return new Content(InternalSnapshot.read(schema, in), partial);
         }
     }
 
@@ -133,20 +134,21 @@ final class SnapshotFiles {
 
     private static void verify(Path file, long length) throws IOException {
         CRC32C checksum = new CRC32C();
-        try (FileInputStream raw = new FileInputStream(file.toFile());
-                CheckedInputStream checked = new CheckedInputStream(new LimitedInputStream(raw, length), checksum)) {
+        try (DataInputStream in = new DataInputStream(new FileInputStream(file.toFile()))) {
             byte[] chunk = new byte[CHUNK];
-            while (checked.read(chunk) >= 0) {
-                // Reading updates the checksum.
+            for (long left = length; left > 0; left -= CHUNK) {
+                int count = (int) Math.min(left, CHUNK);
+                in.readFully(chunk, 0, count);
+                checksum.update(chunk, 0, count);
             }
-            if (new DataInputStream(raw).readLong() != checksum.getValue()) {
+            if (in.readLong() != checksum.getValue()) {
                 throw new IOException("the snapshot " + file + " is damaged: its checksum does not match");
             }
         }
     }
 
-    private static DataInputStream open(Path file, long length, Runnable makeRoom) throws IOException {
-        InputStream paced = new FilterInputStream(new LimitedInputStream(new FileInputStream(file.toFile()), length)) {
+    private static DataInputStream open(Path file, Runnable makeRoom) throws IOException {
+        InputStream paced = new FilterInputStream(new FileInputStream(file.toFile())) {
             private long sinceCall;
 
             @Override

@@ -10,7 +10,6 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.RaftObserver;
 import dev.praetor.consensus.Submission;
-import dev.praetor.consensus.jraft.InternalStateFile;
 import dev.praetor.consensus.jraft.JRaftConsensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
 import dev.praetor.consensus.jraft.net.NetworkTransport;
@@ -99,7 +98,6 @@ final class MemberProcess {
                 JRaftSettings.of(new Member(id, "127.0.0.1:8300", true), initial, directory, 1),
                 new StateMachine(),
                 NO_OP_LISTENER,
-                InternalStateFile.INSTANCE,
                 transport,
                 _ -> "",
                 timers,

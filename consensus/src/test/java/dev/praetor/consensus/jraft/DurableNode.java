@@ -44,7 +44,6 @@ final class DurableNode implements AutoCloseable {
                     settings,
                     new StateMachine(),
                     NO_OP_LISTENER,
-                    InternalStateFile.INSTANCE,
                     new InProcessTransport(timers),
                     _ -> "",
                     timers,

@@ -83,7 +83,6 @@ class OnlineRecoveryTest {
                 settings,
                 new StateMachine(),
                 NO_OP_LISTENER,
-                InternalStateFile.INSTANCE,
                 transport,
                 other -> other,
                 timers,

@@ -69,7 +69,6 @@ class RecoveryTest {
                         1),
                 new StateMachine(),
                 NO_OP_LISTENER,
-                InternalStateFile.INSTANCE,
                 transport,
                 other -> other + ":8300",
                 timers,
