@@ -82,23 +82,23 @@ final class AllQueries {
             queries.add(new ListConfigEntries(kind));
             queries.add(new GetConfigEntry(kind, "web"));
         }
-        queries.add(new ListNodes());
+        queries.add(new ListNodes(Scope.LOCAL));
         queries.add(new ListCoordinates());
         queries.add(new GetClusterTrust());
-        queries.add(new ListNodeInfos());
-        queries.add(new ListAllCheckServiceNodes());
+        queries.add(new ListNodeInfos(Scope.LOCAL));
+        queries.add(new ListAllCheckServiceNodes(Scope.LOCAL));
         queries.add(new SummarizeCatalog());
         queries.add(new ListServices());
-        queries.add(new ListInstances(Map.of()));
+        queries.add(new ListInstances(Scope.LOCAL, Map.of()));
         queries.add(new ListInstancesAtAddress(Scope.LOCAL, ""));
         queries.add(new ListServices(RACK));
         List<String> nodes = new ArrayList<>(RandomCommands.NODES);
         nodes.add("nowhere");
         for (String node : nodes) {
             queries.add(new ListNodeSessions(node));
-            queries.add(new ListNodeChecks(node));
+            queries.add(new ListNodeChecks(Scope.LOCAL, node));
             queries.add(new ListNodeCoordinates(node));
-            queries.add(new GetNodeInfo(node));
+            queries.add(new GetNodeInfo(Scope.LOCAL, node));
             queries.add(new GetNodeServices(node));
         }
         for (String id : List.of("aa", "a", "abaaaaaa-0000-0000-0000-000000000002", "AAAAAAAA")) {
@@ -111,11 +111,11 @@ final class AllQueries {
                 queries.add(new ListServiceInstances(service, connect));
                 queries.add(new ListCheckServiceNodes(service, connect));
             }
-            queries.add(new ListServiceChecks(service));
+            queries.add(new ListServiceChecks(service, Map.of()));
             queries.add(new ListServiceChecks(service, RACK));
         }
         for (String status : List.of("any", "passing", "warning", "critical", "odd", "none")) {
-            queries.add(new ListChecksInState(status));
+            queries.add(new ListChecksInState(status, Map.of()));
             queries.add(new ListChecksInState(status, RACK));
         }
         return queries;

@@ -12,12 +12,6 @@ final class Followers {
 
     private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
 
-    /** Returns the action that removes the listener. */
-    Runnable add(Runnable listener) {
-        listeners.add(listener);
-        return () -> listeners.remove(listener);
-    }
-
     /** Completes once the condition holds, now or at a notification. Cancelable. */
     Reply<Boolean> when(BooleanSupplier condition) {
         return condition.getAsBoolean() ? Reply.of(true) : new Waiter(condition).start();

@@ -328,15 +328,6 @@ public final class Journal implements CommitListener {
         return lastRecord;
     }
 
-    /**
-     * Calls a listener after every batch of commands and every gap, usually on the apply thread. It must not block.
-     *
-     * @return stops the calls
-     */
-    public Runnable follow(Runnable listener) {
-        return followers.add(listener);
-    }
-
     /** Completes once a condition on the journal holds, usually on the apply thread. Cancelable. */
     public Reply<Boolean> when(BooleanSupplier condition) {
         return followers.when(condition);

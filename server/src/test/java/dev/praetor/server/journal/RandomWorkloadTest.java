@@ -82,21 +82,21 @@ class RandomWorkloadTest {
         for (String service : RandomWrites.SERVICES) {
             queries.add(new ListCheckServiceNodes(service, false));
             queries.add(new ListServiceInstances(Scope.LOCAL, service, false));
-            queries.add(new ListServiceChecks(service));
+            queries.add(new ListServiceChecks(service, Map.of()));
             queries.add(new ListServiceChecks(service, Map.of("rack", "r1")));
             queries.add(new GetConfigEntry(ServiceConfigEntry.KIND, service));
         }
         for (String node : RandomWrites.NODES) {
             queries.add(new GetNodeServices(node));
-            queries.add(new ListNodeChecks(node));
+            queries.add(new ListNodeChecks(Scope.LOCAL, node));
         }
         queries.addAll(List.of(
                 new GetNodeServices("11111111"),
-                new ListNodes(),
+                new ListNodes(Scope.LOCAL),
                 new ListServices(),
                 new ListServices(Map.of("rack", "r1")),
                 new ListInstances(Scope.LOCAL, Map.of()),
-                new ListChecksInState("any"),
+                new ListChecksInState("any", Map.of()),
                 new ListChecksInState("critical", Map.of("rack", "r0")),
                 new ListConfigEntries(ServiceConfigEntry.KIND),
                 new ListConfigEntries("")));

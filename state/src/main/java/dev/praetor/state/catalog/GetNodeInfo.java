@@ -22,11 +22,6 @@ public record GetNodeInfo(Scope scope, String node) implements Query<@Nullable N
         node = Names.lower(node);
     }
 
-    /** Reads the local scope. */
-    public GetNodeInfo(String node) {
-        this(Scope.LOCAL, node);
-    }
-
     @Override
     public Indexed<@Nullable NodeInfo> run(StateSnapshot snapshot) {
         if (!scope.isLocal()) {

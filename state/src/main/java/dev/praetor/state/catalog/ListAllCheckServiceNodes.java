@@ -13,11 +13,6 @@ import java.util.List;
 /** All service instances with their nodes and the checks of both, by node and ID. */
 public record ListAllCheckServiceNodes(Scope scope) implements Query<List<CheckServiceNode>> {
 
-    /** Reads the local scope. */
-    public ListAllCheckServiceNodes() {
-        this(Scope.LOCAL);
-    }
-
     @Override
     public Indexed<List<CheckServiceNode>> run(StateSnapshot snapshot) {
         if (!scope.isLocal()) {

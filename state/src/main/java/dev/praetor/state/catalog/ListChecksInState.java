@@ -25,11 +25,6 @@ public record ListChecksInState(Scope scope, String state, Map<String, String> n
         nodeMeta = Map.copyOf(nodeMeta);
     }
 
-    /** Creates the query without a node filter. */
-    public ListChecksInState(String state) {
-        this(state, Map.of());
-    }
-
     /** Reads the local scope. */
     public ListChecksInState(String state, Map<String, String> nodeMeta) {
         this(Scope.LOCAL, state, nodeMeta);

@@ -19,11 +19,6 @@ public record ListInstances(Scope scope, Map<String, String> nodeMeta) implement
         nodeMeta = Map.copyOf(nodeMeta);
     }
 
-    /** Reads the local scope. */
-    public ListInstances(Map<String, String> nodeMeta) {
-        this(Scope.LOCAL, nodeMeta);
-    }
-
     @Override
     public Indexed<List<ServiceNode>> run(StateSnapshot snapshot) {
         List<ServiceNode> instances = new ArrayList<>();

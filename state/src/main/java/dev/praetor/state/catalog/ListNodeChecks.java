@@ -18,11 +18,6 @@ public record ListNodeChecks(Scope scope, String node) implements Query<List<Hea
         node = Names.lower(node);
     }
 
-    /** Reads the local scope. */
-    public ListNodeChecks(String node) {
-        this(Scope.LOCAL, node);
-    }
-
     @Override
     public Indexed<List<HealthCheck>> run(StateSnapshot snapshot) {
         return snapshot.indexed(

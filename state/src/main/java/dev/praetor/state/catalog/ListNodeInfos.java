@@ -14,11 +14,6 @@ import java.util.List;
 /** All nodes with their services and checks, by name; services and checks by ID. */
 public record ListNodeInfos(Scope scope) implements Query<List<NodeInfo>> {
 
-    /** Reads the local scope. */
-    public ListNodeInfos() {
-        this(Scope.LOCAL);
-    }
-
     @Override
     public Indexed<List<NodeInfo>> run(StateSnapshot snapshot) {
         if (!scope.isLocal()) {

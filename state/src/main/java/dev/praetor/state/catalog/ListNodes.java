@@ -12,11 +12,6 @@ import java.util.List;
 /** All nodes, by name. */
 public record ListNodes(Scope scope) implements Query<List<Node>> {
 
-    /** Reads the local scope. */
-    public ListNodes() {
-        this(Scope.LOCAL);
-    }
-
     @Override
     public Indexed<List<Node>> run(StateSnapshot snapshot) {
         TableVersion<Node> nodes = snapshot.table(CatalogTables.NODES);

@@ -23,11 +23,6 @@ public record ListServiceChecks(Scope scope, String service, Map<String, String>
         nodeMeta = Map.copyOf(nodeMeta);
     }
 
-    /** Creates the query without a node filter. */
-    public ListServiceChecks(String service) {
-        this(service, Map.of());
-    }
-
     /** Reads the local scope. */
     public ListServiceChecks(String service, Map<String, String> nodeMeta) {
         this(Scope.LOCAL, service, nodeMeta);

@@ -53,9 +53,6 @@ abstract sealed class Inner extends Node permits InnerSorted, Inner48, Inner256 
     /** The slot after a slot, or {@link #NO_SLOT}. */
     abstract int slotAfter(int slot);
 
-    /** The highest slot, or {@link #NO_SLOT}. */
-    abstract int lastSlot();
-
     abstract Node atSlot(int slot);
 
     abstract byte byteAt(int slot);

@@ -74,15 +74,6 @@ final class Inner256 extends Inner {
     }
 
     @Override
-    int lastSlot() {
-        int slot = children.length - 1;
-        while (slot >= 0 && children[slot] == null) {
-            slot--;
-        }
-        return slot;
-    }
-
-    @Override
     Node atSlot(int slot) {
         Node child = children[slot];
         assert child != null;

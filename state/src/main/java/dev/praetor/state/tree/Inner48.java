@@ -100,15 +100,6 @@ final class Inner48 extends Inner {
     }
 
     @Override
-    int lastSlot() {
-        int slot = positions.length - 1;
-        while (slot >= 0 && positions[slot] == 0) {
-            slot--;
-        }
-        return slot;
-    }
-
-    @Override
     Node atSlot(int slot) {
         Node child = children[positions[slot] - 1];
         assert child != null;

@@ -125,11 +125,6 @@ final class InnerSorted extends Inner {
     }
 
     @Override
-    int lastSlot() {
-        return count - 1;
-    }
-
-    @Override
     Node atSlot(int slot) {
         Node child = children[slot];
         assert child != null;

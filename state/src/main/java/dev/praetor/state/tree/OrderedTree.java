@@ -57,11 +57,6 @@ public abstract sealed class OrderedTree<V> permits ArtTree, ArtEditor {
         return value(Reads.first(root()));
     }
 
-    /** The entry with the highest key. */
-    public final @Nullable V last() {
-        return value(Reads.last(root()));
-    }
-
     /**
      * Returns an upper bound on the measures of the entries under a prefix, or 0 if there are none, in time linear in
      * the prefix length. The bound is exact except that removed or replaced entries may still contribute.

@@ -115,18 +115,6 @@ final class Reads {
         return (Leaf) node;
     }
 
-    static @Nullable Leaf last(@Nullable Node root) {
-        Node node = root;
-        while (node instanceof Inner inner) {
-            int slot = inner.lastSlot();
-            if (slot == Inner.NO_SLOT) {
-                return inner.leaf;
-            }
-            node = inner.atSlot(slot);
-        }
-        return (Leaf) node;
-    }
-
     static <V> long mark(@Nullable Node root, byte[] prefix, ToLongFunction<? super V> measure) {
         Node node = subtree(root, prefix);
         if (node == null) {

@@ -2,6 +2,7 @@ package dev.praetor.state.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.state.table.Scope;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.HealthCheck;
@@ -39,7 +40,7 @@ class RegisterTest {
     }
 
     private List<String> nodes() {
-        return machine.query(new ListNodes()).stream().map(Node::node).toList();
+        return machine.query(new ListNodes(Scope.LOCAL)).stream().map(Node::node).toList();
     }
 
     @Test
@@ -92,7 +93,7 @@ class RegisterTest {
         assertThat(register("f3", A)).isEmpty();
         assertThat(nodes()).containsExactly("f3");
         assertThat(node("f3").raftIndex()).isEqualTo(new RaftIndex(1, 3));
-        assertThat(machine.query(new ListNodeChecks("f2"))).isEmpty();
+        assertThat(machine.query(new ListNodeChecks(Scope.LOCAL, "f2"))).isEmpty();
         assertThat(machine.query(new ListServices())).isEmpty();
     }
 
@@ -110,7 +111,7 @@ class RegisterTest {
         register("f3", C, Machine.check("serfHealth", "critical").build());
         assertThat(register("f3", A)).isEmpty();
         assertThat(nodes()).containsExactly("f3");
-        assertThat(machine.query(new ListNodeChecks("f3"))).hasSize(1);
+        assertThat(machine.query(new ListNodeChecks(Scope.LOCAL, "f3"))).hasSize(1);
     }
 
     @Test
@@ -161,13 +162,13 @@ class RegisterTest {
                 "n",
                 Machine.service("s1", "old").tags(List.of("t")).build(),
                 Machine.check("c", "").serviceId("s1").serviceName("lie").build());
-        HealthCheck check = machine.query(new ListServiceChecks("OLD")).getFirst();
+        HealthCheck check = machine.query(new ListServiceChecks("OLD", Map.of())).getFirst();
         assertThat(check.serviceName()).isEqualTo("old");
         assertThat(check.serviceTags()).containsExactly("t");
         assertThat(check.status()).isEqualTo("critical");
         machine.register("n", Machine.service("s1", "new").build());
-        assertThat(machine.query(new ListServiceChecks("old"))).containsExactly(check);
-        assertThat(machine.query(new ListServiceChecks("new"))).isEmpty();
+        assertThat(machine.query(new ListServiceChecks("old", Map.of()))).containsExactly(check);
+        assertThat(machine.query(new ListServiceChecks("new", Map.of()))).isEmpty();
         assertThat(machine.query(new ListCheckServiceNodes("new", false))
                         .getFirst()
                         .checks())
@@ -214,7 +215,7 @@ class RegisterTest {
         assertThat(machine.query(new ListServiceInstances("ord", false)))
                 .extracting(ServiceNode::serviceId)
                 .containsExactly("a", "B", "z", "a", "B", "z", "a", "B", "z");
-        assertThat(machine.query(new ListNodeChecks("NB")))
+        assertThat(machine.query(new ListNodeChecks(Scope.LOCAL, "NB")))
                 .extracting(HealthCheck::checkId)
                 .containsExactly("aaa", "aaB", "aaz", "Na", "nb", "zza", "zzB", "zzz");
         machine.deregister("NB", "Z", "");
@@ -224,9 +225,9 @@ class RegisterTest {
     @Test
     void statusQueryIgnoresCase() {
         machine.register("n", Machine.check("w", "Weird").build());
-        assertThat(machine.query(new ListChecksInState("wEIRD"))).hasSize(1);
-        assertThat(machine.query(new ListChecksInState("any"))).hasSize(1);
-        assertThat(machine.query(new ListChecksInState("passing"))).isEmpty();
+        assertThat(machine.query(new ListChecksInState("wEIRD", Map.of()))).hasSize(1);
+        assertThat(machine.query(new ListChecksInState("any", Map.of()))).hasSize(1);
+        assertThat(machine.query(new ListChecksInState("passing", Map.of()))).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.praetor.state.search;
 
+import dev.praetor.state.table.Scope;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
@@ -106,7 +107,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer authorizer) {
     }
 
     private List<ServiceNode> visibleInstances() {
-        return new ListInstances(Map.of())
+        return new ListInstances(Scope.LOCAL, Map.of())
                 .run(state).value().stream()
                         .filter(each ->
                                 canRead(Resource.SERVICE, each.serviceName()) && canRead(Resource.NODE, each.node()))
@@ -119,7 +120,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer authorizer) {
 
     private List<Match> nodes() {
         List<Match> found = new ArrayList<>();
-        for (Node node : new ListNodes().run(state).value()) {
+        for (Node node : new ListNodes(Scope.LOCAL).run(state).value()) {
             if (canRead(Resource.NODE, node.node())) {
                 found.addAll(matches("node " + node.node(), node.node(), node.address(), node.id()));
             }

@@ -2,6 +2,7 @@ package dev.praetor.state.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.state.table.Scope;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckDefinitionBuilder;
@@ -141,7 +142,7 @@ class SessionCommandTest {
         assertThat(check("db1").status()).isEqualTo("passing");
         assertThat(check("db1").output()).isEqualTo("Session 's' in force");
         assertThat(check("db1").raftIndex().modifyIndex()).isLessThanOrEqualTo(registered);
-        assertThat(machine.indexOf(new ListNodeChecks("db1"))).isEqualTo(machine.index());
+        assertThat(machine.indexOf(new ListNodeChecks(Scope.LOCAL, "db1"))).isEqualTo(machine.index());
         assertThat(check("other").status()).isEqualTo("critical");
         machine.create(Machine.session("bound", "db1").nodeChecks(List.of("sc")).build());
         machine.destroy("s");
@@ -151,7 +152,7 @@ class SessionCommandTest {
     }
 
     private HealthCheck check(String node) {
-        return machine.query(new ListNodeChecks(node)).stream()
+        return machine.query(new ListNodeChecks(Scope.LOCAL, node)).stream()
                 .filter(check -> check.checkId().equals("sc"))
                 .findFirst()
                 .orElseThrow();

@@ -76,8 +76,6 @@ class ArtTreeTest {
         assertThat(tree.size()).isEqualTo(expected.size());
         assertThat(tree.first())
                 .isEqualTo(expected.isEmpty() ? null : expected.firstEntry().getValue());
-        assertThat(tree.last())
-                .isEqualTo(expected.isEmpty() ? null : expected.lastEntry().getValue());
         for (int probe = 0; probe < 40; probe++) {
             byte[] key = key(random, alphabet, length);
             assertThat(walk(tree.from(key)))

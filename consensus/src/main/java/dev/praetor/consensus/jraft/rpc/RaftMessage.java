@@ -69,10 +69,6 @@ public enum RaftMessage {
         return control;
     }
 
-    Class<? extends Message> requestType() {
-        return requestType;
-    }
-
     Parser<? extends Message> requestParser() {
         return requestParser;
     }
