@@ -99,6 +99,11 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
 
     /** Returns the node that a registration describes. */
     public static Node node(RegisterRequest command) {
+        return node(command, new RaftIndex(0, 0));
+    }
+
+    /** Returns the node of a registration with the given indexes. A snapshot record has its own. */
+    public static Node node(RegisterRequest command, RaftIndex indexes) {
         return new Node(
                 command.id(),
                 command.node(),
@@ -109,6 +114,6 @@ public final class ApplyRegister implements CommandHandler<RegisterRequest> {
                 command.taggedAddresses(),
                 command.nodeMeta(),
                 command.locality(),
-                new RaftIndex(0, 0));
+                indexes);
     }
 }

@@ -75,7 +75,7 @@ final class RegisterRecords implements RecordFormat {
         boolean nodeOnly = request.service() == null && request.check() == null && request.checks() == null;
         if (nodeOnly || CatalogReads.node(tables, request.node()) == null) {
             target.observe(request.raftIndex());
-            tables.put(CatalogTables.NODES, node(request));
+            tables.put(CatalogTables.NODES, ApplyRegister.node(request, request.raftIndex()));
         }
         if (request.service() != null) {
             target.observe(request.service().raftIndex());
@@ -114,19 +114,5 @@ final class RegisterRecords implements RecordFormat {
                 .nodeMeta(node.meta())
                 .locality(node.locality())
                 .raftIndex(node.raftIndex());
-    }
-
-    private static Node node(RegisterRequest request) {
-        return new Node(
-                request.id(),
-                request.node(),
-                request.address(),
-                request.datacenter(),
-                "",
-                "",
-                request.taggedAddresses(),
-                request.nodeMeta(),
-                request.locality(),
-                request.raftIndex());
     }
 }

@@ -1,8 +1,8 @@
 package dev.praetor.state.peering;
 
+import dev.praetor.state.lifecycle.ApplyRegister;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestCodec;
@@ -56,7 +56,7 @@ final class RestoredImports {
                 services.computeIfAbsent(
                                 List.of(peering.name(), Names.lower(service.service())), _ -> new ArrayList<>())
                         .add(new CheckServiceNode(
-                                node(request),
+                                ApplyRegister.node(request, request.raftIndex()),
                                 service,
                                 List.copyOf(checks.getOrDefault(new InstanceKey(request, service.id()), List.of()))));
             }
@@ -70,19 +70,5 @@ final class RestoredImports {
                                 .sorted(ImportedCatalog.BY_NODE_AND_ID)
                                 .toList(),
                         transaction.index())));
-    }
-
-    private static Node node(RegisterRequest request) {
-        return new Node(
-                request.id(),
-                request.node(),
-                request.address(),
-                request.datacenter(),
-                "",
-                request.peerName(),
-                request.taggedAddresses(),
-                request.nodeMeta(),
-                request.locality(),
-                request.raftIndex());
     }
 }
