@@ -247,8 +247,7 @@ public final class JRaftConsensus implements Consensus {
         RocksLog opened = new RocksLog(raftSettings.directory().resolve("log"), fatal);
         try {
             ConsulData.check(raftSettings, Identities.isNew(raftSettings, opened));
-            if (Recovery.run(raftSettings, opened, state, listener)
-                    || Identities.isNew(raftSettings, opened)) {
+            if (Recovery.run(raftSettings, opened, state, listener) || Identities.isNew(raftSettings, opened)) {
                 generation.forget();
             }
             LostTerm.restore(raftSettings, opened, meta);

@@ -62,8 +62,7 @@ final class Recovery {
      * @param listener sees the entries that the snapshot replaces, as it would at a normal start
      * @throws ConsensusStartException if the file cannot be applied, in which case nothing was changed
      */
-    static boolean run(
-            JRaftSettings settings, RocksLog log, StateMachine machine, CommitListener listener) {
+    static boolean run(JRaftSettings settings, RocksLog log, StateMachine machine, CommitListener listener) {
         PeersFile file = new PeersFile(settings.peersDirectory());
         List<Member> members = file.read(settings.self().id());
         if (members.isEmpty()) {

@@ -1,9 +1,9 @@
 package dev.praetor.consensus.jraft;
 
-import dev.praetor.state.snapshot.InternalSnapshot;
-import dev.praetor.state.schema.Schema;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.schema.Schema;
+import dev.praetor.state.snapshot.InternalSnapshot;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -40,8 +40,8 @@ final class ClockSteps {
     private static final int MAX_STEPS = 64;
 
     /**
-     * The times before a step may be wrong by the step's size. They are accepted again at this many times that
-     * distance, where the error is at most 1%: after a step of a minute, from 100 minutes before it.
+     * The times before a step may be wrong by the step's size. A lookup accepts them once they precede the step by this
+     * multiple of its size, so that the error is at most 1%. For a step of one minute, that is 100 minutes.
      */
     private static final int PRECISION = 100;
 

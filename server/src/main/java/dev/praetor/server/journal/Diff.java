@@ -43,7 +43,8 @@ public final class Diff {
      * @param after the end of the previous page, or null
      */
     public JournalView.Page page(@Nullable Position after, int limit) {
-        return PageBuilder.merge(selection.sections(), true, limit, MAX_BYTES, (section, visitor) -> scan(section, after, visitor));
+        return PageBuilder.merge(
+                selection.sections(), true, limit, MAX_BYTES, (section, visitor) -> scan(section, after, visitor));
     }
 
     private void scan(Section section, @Nullable Position after, Predicate<HistoryRecord> visitor) {

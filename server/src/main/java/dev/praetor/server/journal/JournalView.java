@@ -295,7 +295,13 @@ public final class JournalView {
 
     /** Returns a page that ends once it holds {@code maxBytes}. */
     public Page page(Selection selection, Range range, Predicate<HistoryRecord> filter, int limit, int maxBytes) {
-        return PageBuilder.merge(selection.sections(), range.newestFirst(), limit, maxBytes, (section, visitor) -> scan(section, selection, range, record -> !filter.test(record) || visitor.test(record)));
+        return PageBuilder.merge(
+                selection.sections(),
+                range.newestFirst(),
+                limit,
+                maxBytes,
+                (section, visitor) ->
+                        scan(section, selection, range, record -> !filter.test(record) || visitor.test(record)));
     }
 
     /**

@@ -33,8 +33,8 @@
  * <h2>Durability and crash recovery</h2>
  *
  * <p>The store has no write-ahead log, because the Raft log already is one. Raft replays only the entries after its
- * latest snapshot, so {@link Journal#beforeSnapshot} flushes the journal before each snapshot is saved. The head on
- * disk is therefore never behind that snapshot:
+ * latest snapshot, so {@link Journal#beforeSnapshot} flushes the journal before each snapshot is saved. Unless the
+ * journal's disk has failed, the head on disk is therefore never behind that snapshot:
  *
  * <pre>
  *  index ---------+-------------------+---------------------+--------------------+-->

@@ -114,9 +114,9 @@ public record ServerRouter(
     }
 
     /**
-     * Fails a forwarded heartbeat shortly after a leader change. A client sends its next heartbeat only after a
-     * response, so waiting for a frozen leader would let the check's TTL expire. The heartbeat is not sent to the new
-     * leader, because the former leader may still pass on its copy, which would overwrite a later status.
+     * Fails a forwarded heartbeat shortly after a leader change. The client sends its next one only after a response,
+     * so waiting for a frozen leader could outlast the TTL. The server does not retry it: the first copy might still
+     * arrive later, and overwrite a newer status.
      */
     private <T> Reply<T> abandonHeartbeat() {
         return placement

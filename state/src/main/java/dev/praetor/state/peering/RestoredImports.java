@@ -1,6 +1,5 @@
 package dev.praetor.state.peering;
 
-import dev.praetor.state.lifecycle.ApplyRegister;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
@@ -12,6 +11,7 @@ import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.state.catalog.ImportedCatalog;
 import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
+import dev.praetor.state.lifecycle.ApplyRegister;
 import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Transaction;

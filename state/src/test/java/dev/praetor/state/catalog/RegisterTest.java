@@ -2,7 +2,6 @@ package dev.praetor.state.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.state.table.Scope;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.HealthCheck;
@@ -14,6 +13,7 @@ import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.Machine;
+import dev.praetor.state.table.Scope;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,9 @@ class RegisterTest {
     }
 
     private List<String> nodes() {
-        return machine.query(new ListNodes(Scope.LOCAL)).stream().map(Node::node).toList();
+        return machine.query(new ListNodes(Scope.LOCAL)).stream()
+                .map(Node::node)
+                .toList();
     }
 
     @Test
@@ -162,7 +164,8 @@ class RegisterTest {
                 "n",
                 Machine.service("s1", "old").tags(List.of("t")).build(),
                 Machine.check("c", "").serviceId("s1").serviceName("lie").build());
-        HealthCheck check = machine.query(new ListServiceChecks("OLD", Map.of())).getFirst();
+        HealthCheck check =
+                machine.query(new ListServiceChecks("OLD", Map.of())).getFirst();
         assertThat(check.serviceName()).isEqualTo("old");
         assertThat(check.serviceTags()).containsExactly("t");
         assertThat(check.status()).isEqualTo("critical");

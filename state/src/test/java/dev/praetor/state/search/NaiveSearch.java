@@ -1,6 +1,5 @@
 package dev.praetor.state.search;
 
-import dev.praetor.state.table.Scope;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
@@ -14,6 +13,7 @@ import dev.praetor.state.catalog.ListInstances;
 import dev.praetor.state.catalog.ListNodes;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.session.ListSessions;
+import dev.praetor.state.table.Scope;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,7 +2,6 @@ package dev.praetor.state.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.state.table.Scope;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckDefinitionBuilder;
@@ -11,6 +10,7 @@ import dev.praetor.model.session.Session;
 import dev.praetor.state.Machine;
 import dev.praetor.state.catalog.ListNodeChecks;
 import dev.praetor.state.kv.GetKey;
+import dev.praetor.state.table.Scope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -179,7 +179,10 @@ final class ImportRules {
                 List.copyOf(keptChecks));
     }
 
-    /** Consul reports an instance in maintenance with a status of its own, which health filters would let pass. */
+    /**
+     * Copies a check, with any unknown status as critical. Consul sends a separate status for maintenance, which health
+     * filters would let pass.
+     */
     private static HealthCheck check(HealthCheck received, Node node, NodeService service) {
         require(!received.checkId().isEmpty(), "a check needs an ID");
         return new HealthCheckBuilder()
