@@ -50,8 +50,8 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's part of the request chain, from a caller to an endpoint; {@link #call} lists its steps. Snapshot requests
- * and change streams share its token resolver and its wait for a leader. Thread-safe.
+ * The server's part of the request chain, from a caller to an endpoint; {@link #call} lists its steps. Snapshot
+ * requests and change streams share its token resolver and its wait for a leader. Thread-safe.
  */
 final class RequestRouting implements Router, AutoCloseable {
 

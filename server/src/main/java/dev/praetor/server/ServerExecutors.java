@@ -1,24 +1,15 @@
 package dev.praetor.server;
 
 import dev.praetor.base.task.Tasks;
-import dev.praetor.base.time.Clock;
-import dev.praetor.base.time.Timers;
-import dev.praetor.gossip.cluster.Pools;
-import dev.praetor.server.cluster.ServerLinks;
-import dev.praetor.server.leader.LeaderObserver;
-import dev.praetor.server.members.ServerRule;
-import dev.praetor.server.module.LogObserver;
-import dev.praetor.server.module.ServerTools;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The threads of a server running inside an agent: two for watches, two for long reads and one for leader tasks, all
@@ -43,28 +34,17 @@ final class ServerExecutors implements AutoCloseable {
             Thread.ofPlatform().daemon().name("read-", 0).factory());
     private final ExecutorService leader =
             ignoringLateTasks(1, Thread.ofPlatform().daemon().name("leader").factory());
-    private final ServerTools tools;
 
-    ServerExecutors(
-            Clock clock,
-            Timers timers,
-            Pools pools,
-            ServerRule rule,
-            LogObserver log,
-            LeaderObserver tasks,
-            @Nullable ServerLinks links) {
-        tools = new ServerTools(
-                clock,
-                timers,
-                Tasks.guarded("watches", watch),
-                Tasks.guarded("reads", reads),
-                Tasks.guarded("leader", leader),
-                new Random(),
-                pools,
-                rule,
-                log,
-                tasks,
-                links);
+    Executor forWatches() {
+        return Tasks.guarded("watches", watch);
+    }
+
+    Executor forReads() {
+        return Tasks.guarded("reads", reads);
+    }
+
+    Executor forLeader() {
+        return Tasks.guarded("leader", leader);
     }
 
     private static ExecutorService ignoringLateTasks(int threads, ThreadFactory factory) {
@@ -76,10 +56,6 @@ final class ServerExecutors implements AutoCloseable {
                 new LinkedBlockingQueue<>(),
                 factory,
                 new ThreadPoolExecutor.DiscardPolicy());
-    }
-
-    ServerTools tools() {
-        return tools;
     }
 
     /** Lets submitted tasks finish, since they respond to clients, and interrupts them after a timeout. */

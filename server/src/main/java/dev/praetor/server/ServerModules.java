@@ -32,6 +32,7 @@ import dev.praetor.server.endpoint.removal.RemovalModule;
 import dev.praetor.server.endpoint.session.SessionModule;
 import dev.praetor.server.endpoint.status.StatusModule;
 import dev.praetor.server.endpoint.txn.TxnModule;
+import dev.praetor.server.leader.StaleRestore;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.probe.ProbeModule;
@@ -67,7 +68,7 @@ final class ServerModules {
                 clusterSettings,
                 new ClockModule(tools.expiry()),
                 new EventModule(),
-                new SnapshotModule(),
+                (registry, context) -> registry.raftTask("stale_restore", _ -> new StaleRestore(context.consensus())),
                 new AclModule(),
                 new ConfigModule(gateways::statusWritten),
                 new RemovalModule(),
@@ -76,7 +77,7 @@ final class ServerModules {
                 operator,
                 cleanup,
                 new MembershipModule(cleanup),
-                new ReplicationModule(),
+                (registry, context) -> context.replication().forEachLeaderTask(registry::leaderTask),
                 backups,
                 new CaModule(),
                 new CatalogModule(),

@@ -52,6 +52,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.machine.StateMachine;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +123,7 @@ public final class ServerNode implements AutoCloseable {
         HeapPool heap = HeapPool.of(HeapShare.STATE);
         listeners.add("heap", (state, _) -> heap.set(state.heapBytes()), state -> heap.set(state.heapBytes()));
         listeners.add("watches", watches);
-        listeners.add("raft_metrics", new CommitMetrics(tools.logObserver()));
+        listeners.add("raft_metrics", tools.logObserver());
         return listeners;
     }
 
@@ -209,16 +210,24 @@ public final class ServerNode implements AutoCloseable {
         if (extensions.relay() != null) {
             rule = extensions.relay().serverRule();
         }
-        ServerExecutors tools = new ServerExecutors(clock, timers, pools, rule, log, tasks, links);
+        ServerExecutors threads = new ServerExecutors();
+        ServerTools tools = new ServerTools(
+                clock,
+                timers,
+                threads.forWatches(),
+                threads.forReads(),
+                threads.forLeader(),
+                new Random(),
+                pools,
+                rule,
+                log,
+                tasks,
+                links);
         try {
             return new ServerNode(
-                    settings,
-                    tools.tools(),
-                    ConsensusFactories.of(settings, tools.tools(), fatal),
-                    extensions,
-                    tools::close);
+                    settings, tools, ConsensusFactories.of(settings, tools, fatal), extensions, threads::close);
         } catch (RuntimeException failure) {
-            tools.close();
+            threads.close();
             throw failure;
         }
     }

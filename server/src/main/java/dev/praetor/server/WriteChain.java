@@ -18,8 +18,8 @@ import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.schema.Schema;
 
 /**
- * The layers that a command passes on its way into the Raft log. The design note of {@code dev.praetor.server.admission}
- * explains why they exist.
+ * The layers that a command passes on its way into the Raft log. The design note of
+ * {@code dev.praetor.server.admission} explains why they exist.
  *
  * @param consensus the first layer, through which all endpoints and leader tasks propose
  */
@@ -42,8 +42,8 @@ record WriteChain(
      *       rejected command does not record a first use, which would prevent a downgrade.
      *   <li>{@link FeatureGate} delays it until every server supports its feature. It follows every layer that creates
      *       commands, so that none can put a command into the log that an older server cannot apply.
-     *   <li>{@link StampingConsensus} adds the time and the author. It is last, so that the time follows these waits and
-     *       every entry has a stamp, including the feature gate's own.
+     *   <li>{@link StampingConsensus} adds the time and the author. It is last, so that the time follows these waits
+     *       and every entry has a stamp, including the feature gate's own.
      * </ol>
      */
     static WriteChain over(

@@ -80,8 +80,8 @@ final class AgentContext {
     }
 
     /**
-     * Like {@link #current()}, but the settings that the cluster owns have the cluster's values. Null on a client agent,
-     * and while a server starts.
+     * Like {@link #current()}, but the settings that the cluster owns have the cluster's values. Null on a client
+     * agent, and while a server starts.
      */
     @Nullable
     RuntimeConfig inherited() {

@@ -84,6 +84,8 @@ record ClientCore(
         rebalancer.start();
         String datacenter = config.node().datacenter();
         ServerClient direct = new ServerClient(connectionPool, servers);
+        // An RPC passes StreamedHealth, ThrottledRouter, ConsulPeering and ClientRouter. A read that a stream serves
+        // sends no RPC, so it must not count against the rate limit; a peering call that goes over gRPC must.
         ConsulPeering peering = new ConsulPeering(
                 new ClientRouter(direct, hold, times), gossip.servers()::areConsul, dialer, servers, times, timers);
         Router router = new ThrottledRouter(

@@ -64,8 +64,8 @@ public final class CheckedConsensus extends ForwardingConsensus {
     }
 
     /**
-     * Runs a write while no other command can change the facts that it relies on. Canceling the reply skips a write that
-     * has not started.
+     * Runs a write while no other command can change the facts that it relies on. Canceling the reply skips a write
+     * that has not started.
      *
      * @param request the data that the write keeps in memory while it waits
      * @param body checks or plans on the latest state and proposes only through its argument. Its reply must not

@@ -132,7 +132,7 @@ public final class StoreQuota {
         if (staging == null || !staging.id().equals(step.id()) || step.op().equals(RestoreRequest.ABORT)) {
             return true;
         }
-        // The restore itself watches only this server's free heap.
+        // A restore checks this server's free heap itself. That check covers the other voters only if they are alike.
         long room = votersRestoreAlike() ? Long.MAX_VALUE : usage.quota() + usage.quota() / 2 - usage.bytes();
         // A snapshot of a full store includes what was written to the reserve.
         long reserve = usage.quota() / RESERVE_DIVISOR;

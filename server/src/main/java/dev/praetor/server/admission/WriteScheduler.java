@@ -1,5 +1,6 @@
 package dev.praetor.server.admission;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.state.precondition.Fact;
 import dev.praetor.state.table.HeapSize;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * waits, and all other writes start at once.
  *
  * <p>A write waits only for earlier or started writes, and a started write never waits, so there is no deadlock.
- * Thread-safe; this object's lock guards all state and is never held while a write runs.
+ * Thread-safe. This object's lock also guards the fields of each {@link Write}, and is never held while a write runs.
  */
 final class WriteScheduler {
 
@@ -33,13 +34,23 @@ final class WriteScheduler {
     private final Supplier<? extends StateReader> state;
     private final Executor executor;
     private final long maxWaitingBytes;
+
+    /** The facts that started and waiting writes rely on. */
+    @GuardedBy("this")
     private final FactIndex<Write> reliedOn = new FactIndex<>();
+
+    /** The facts that started and waiting writes can change. */
+    @GuardedBy("this")
     private final FactIndex<Write> established = new FactIndex<>();
 
     /** Started writes whose effects are not derived yet, because no write relies on anything. */
+    @GuardedBy("this")
     private final Set<Write> unindexed = new LinkedHashSet<>();
 
+    @GuardedBy("this")
     private long arrivals;
+
+    @GuardedBy("this")
     private long waitingBytes;
 
     /** One write, from its arrival until {@link #finish}. */
@@ -85,7 +96,9 @@ final class WriteScheduler {
                 write.started = true;
                 unindexed.add(write);
             } else {
-                unindexed.forEach(this::indexEffects);
+                for (Write started : unindexed) {
+                    indexEffects(started);
+                }
                 unindexed.clear();
                 indexEffects(write);
                 write.arrival = ++arrivals;
@@ -99,6 +112,7 @@ final class WriteScheduler {
         return true;
     }
 
+    @GuardedBy("this")
     private boolean enqueue(Write write, Write blocker) {
         if (waitingBytes >= maxWaitingBytes) {
             forget(write);
@@ -121,12 +135,14 @@ final class WriteScheduler {
         executor.execute(() -> startWaiters(write).forEach(next -> next.action.accept(next)));
     }
 
+    @GuardedBy("this")
     private void forget(Write write) {
         unindexed.remove(write);
         reliedOn.remove(write.facts, write);
         established.remove(write.effects, write);
     }
 
+    @GuardedBy("this")
     private void indexEffects(Write write) {
         write.effects = write.deriveEffects.get();
         established.add(write.effects, write);
@@ -143,7 +159,7 @@ final class WriteScheduler {
             } else {
                 waitingBytes -= next.waitingBytes;
                 started.add(next);
-                // These may have waited for a fact that it no longer relies on.
+                // Its facts were just derived again, so the writes that wait for it may no longer conflict with it.
                 candidates.addAll(next.waiters);
                 next.waiters.clear();
             }
@@ -151,6 +167,7 @@ final class WriteScheduler {
         return started;
     }
 
+    @GuardedBy("this")
     private @Nullable Write startOrFindBlocker(Write write) {
         Set<Fact> facts = new LinkedHashSet<>();
         if (write.reliesOn != null) {
@@ -166,7 +183,8 @@ final class WriteScheduler {
             reliedOn.remove(write.facts, write);
             write.started = true;
         } else {
-            // Keeping the outdated facts stops writes with alternating values from overtaking this one forever.
+            // Keep protecting the facts of earlier attempts too. Otherwise, writes that switch a row back and forth
+            // between two values could overtake this write forever.
             facts.addAll(write.facts);
         }
         write.facts = facts;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -33,13 +34,14 @@ import org.slf4j.LoggerFactory;
  * Keeps a feature's commands out of the Raft log until every server supports it, and from then on keeps servers that
  * do not support it out of the Raft configuration. Thread-safe.
  *
- * <p>Before a feature's first command, the leader needs a new response from every server, and then commits a record of
- * the first use. Three rules prevent races:
+ * <p>Before a feature's first command, the leader runs a <em>survey</em>, which asks every server for its features. If
+ * all of them confirm the feature, it commits a record of the <em>first use</em>. Three rules prevent races:
  *
  * <ul>
- *   <li>First uses and admissions run one at a time. A joining server is either surveyed or checked against the record.
+ *   <li>The leader records a first use or adds a server, but never both at once. So a joining server is either
+ *       surveyed or checked against the record.
  *   <li>The record is proposed in the term in which the survey started, so no other leader can have added a server.
- *   <li>A leader has applied all earlier entries before it admits a server, so it sees the records of other leaders.
+ *   <li>A leader has applied all earlier entries before it adds a server, so it sees the records of other leaders.
  * </ul>
  *
  * <p>A command that waits for the first use of its feature can be overtaken by later commands.
@@ -48,7 +50,7 @@ public final class FeatureGate extends ForwardingConsensus {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
 
-    /** How long a survey satisfies gated RPC methods. It never satisfies a first use. */
+    /** How long gated RPC methods may reuse a survey. A first use always needs a new one. */
     private static final Duration SURVEY_TTL = Duration.ofSeconds(2);
 
     private final String self;
@@ -123,7 +125,7 @@ public final class FeatureGate extends ForwardingConsensus {
     }
 
     /**
-     * Checks that a feature is listed. This is not a first use, so a downgrade remains possible.
+     * Checks that {@link #list} includes a feature. This is not a first use, so a downgrade remains possible.
      *
      * @return fails with an {@link RpcException} that names the servers that lack the feature
      */
@@ -131,11 +133,7 @@ public final class FeatureGate extends ForwardingConsensus {
         if (isOpen(feature) || isRecentlyListed(feature)) {
             return Reply.done();
         }
-        return surveyor.statsPoller()
-                .then(survey -> survey.lists(feature.name()) || isOpen(feature)
-                        ? Reply.done()
-                        : Reply.failed(
-                                new RpcException(ErrorCode.FEATURE_UNAVAILABLE, survey.error(feature, nodeNames))));
+        return survey(feature, Survey::lists);
     }
 
     /**
@@ -178,7 +176,8 @@ public final class FeatureGate extends ForwardingConsensus {
      */
     private Reply<Void> open(Feature feature, long expectedTerm) {
         // Concurrent writes share this first survey, so those that are rejected do not queue up for a survey each.
-        return confirm(feature).then(_ -> exclusive.submit(() -> confirmAndRecord(feature, expectedTerm)));
+        return survey(feature, Survey::confirms)
+                .then(_ -> exclusive.submit(() -> confirmAndRecord(feature, expectedTerm)));
     }
 
     /** Adds or promotes a server, or fails with {@link MissingFeaturesException}. */
@@ -203,12 +202,13 @@ public final class FeatureGate extends ForwardingConsensus {
         if (!leadership.leading() || (expectedTerm != Consensus.ANY_TERM && expectedTerm != leadership.term())) {
             return notLeader();
         }
-        return confirm(feature).then(_ -> record(feature, leadership.term()));
+        return survey(feature, Survey::confirms).then(_ -> record(feature, leadership.term()));
     }
 
-    private Reply<Void> confirm(Feature feature) {
+    /** Asks the servers for their features, and fails unless the result passes the test or the feature is in use. */
+    private Reply<Void> survey(Feature feature, BiPredicate<Survey, String> test) {
         return surveyor.statsPoller()
-                .then(survey -> survey.confirms(feature.name()) || isOpen(feature)
+                .then(survey -> test.test(survey, feature.name()) || isOpen(feature)
                         ? Reply.done()
                         : Reply.failed(
                                 new RpcException(ErrorCode.FEATURE_UNAVAILABLE, survey.error(feature, nodeNames))));

@@ -1,33 +1,21 @@
 package dev.praetor.server.module;
 
+import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.RaftObserver;
-import dev.praetor.state.command.Command;
+import dev.praetor.state.ChangeSet;
+import dev.praetor.state.StateSnapshot;
 
-/** Receives Raft metrics. Called on the apply thread; must return quickly. */
-public interface LogObserver {
+/** Receives Raft metrics: the commits, on the apply thread, and the internals of the log. */
+public interface LogObserver extends CommitListener {
 
     /** Ignores all events. */
-    LogObserver NONE = new LogObserver() {
+    LogObserver NONE = new LogObserver() {};
 
-        @Override
-        public void applied(Command command, long commitNanos, long applyNanos) {}
+    @Override
+    default void committed(StateSnapshot snapshot, ChangeSet changes) {}
 
-        @Override
-        public void batchApplied() {}
-    };
-
-    /**
-     * Called after a command is applied.
-     *
-     * @param commitNanos time from proposal to commit; negative if this process did not propose the command
-     * @param applyNanos time spent applying it
-     */
-    void applied(Command command, long commitNanos, long applyNanos);
-
-    /**
-     * Called when the commands since the last call, which were committed together, have all been applied and published.
-     */
-    void batchApplied();
+    @Override
+    default void replaced(StateSnapshot snapshot) {}
 
     /** Returns the observer for the internals of a durable log. */
     default RaftObserver raft() {

@@ -55,7 +55,8 @@ public final class PhaseGate extends ForwardingConsensus {
             return true;
         }
         if (method.equals(StatusMethods.RAFT_STATS)) {
-            // Consul promotes a server that responds, and only the relay can tell who is calling.
+            // Consul's autopilot would promote a server that responds. Only the relay can tell Consul's calls from
+            // Praetor's, so an inactive server without one responds to nobody.
             return migrating;
         }
         return method.routing().kind() != Routing.Kind.LEADER

@@ -10,22 +10,11 @@ import dev.praetor.protocol.RpcResponse;
 /**
  * A client agent's router, which sends every RPC to a server. An RPC that failed without side effects is retried,
  * usually on another server, until {@code limits.rpc_hold_timeout} expires (wire-rpc.md 4.1). Thread-safe.
+ *
+ * @param hold created by {@link LeaderHold#ofClient} and closed by its creator
+ * @param times the RPC timeouts
  */
-public final class ClientRouter implements Router {
-
-    private final ServerClient servers;
-    private final LeaderHold hold;
-    private final CallTimes times;
-
-    /**
-     * @param hold created by {@link LeaderHold#ofClient} and closed by its creator
-     * @param times the RPC timeouts
-     */
-    public ClientRouter(ServerClient servers, LeaderHold hold, CallTimes times) {
-        this.servers = servers;
-        this.hold = hold;
-        this.times = times;
-    }
+public record ClientRouter(ServerClient servers, LeaderHold hold, CallTimes times) implements Router {
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {

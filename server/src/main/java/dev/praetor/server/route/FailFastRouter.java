@@ -12,22 +12,13 @@ import dev.praetor.protocol.TryAgainException;
 /**
  * A client agent's router for requests that have a fallback if no server responds. It tries two servers, whereas
  * {@link ClientRouter} waits and retries. Thread-safe.
+ *
+ * @param servers switches to another server after each failed RPC
+ * @param times the RPC timeouts
  */
-public final class FailFastRouter implements Router {
+public record FailFastRouter(ServerClient servers, CallTimes times) implements Router {
 
     private static final int ATTEMPTS = 2;
-
-    private final ServerClient servers;
-    private final CallTimes times;
-
-    /**
-     * @param servers switches to another server after each failed RPC
-     * @param times the RPC timeouts
-     */
-    public FailFastRouter(ServerClient servers, CallTimes times) {
-        this.servers = servers;
-        this.times = times;
-    }
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {

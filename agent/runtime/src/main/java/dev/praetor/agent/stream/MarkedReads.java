@@ -3,6 +3,7 @@ package dev.praetor.agent.stream;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HealthMethods;
@@ -30,17 +31,9 @@ public record MarkedReads(Router router) implements Router {
     }
 
     private static RpcResponse<IndexedCheckServiceNodes> markStreamed(RpcResponse<IndexedCheckServiceNodes> response) {
-        QueryMeta meta = response.value().meta();
-        QueryMeta marked = new QueryMeta(
-                meta.index(),
-                meta.lastContact(),
-                meta.knownLeader(),
-                meta.consistencyLevel(),
-                meta.notModified(),
-                QueryMeta.STREAMING,
-                meta.resultsFilteredByAcls(),
-                meta.past(),
-                meta.isProtected());
+        QueryMeta marked = QueryMetaBuilder.from(response.value().meta())
+                .backend(QueryMeta.STREAMING)
+                .build();
         return new RpcResponse<>(new IndexedCheckServiceNodes(response.value().nodes(), marked), response.encodings());
     }
 }

@@ -7,6 +7,8 @@ import dev.praetor.base.metrics.Sample;
 import dev.praetor.consensus.RaftObserver;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.server.module.LogObserver;
+import dev.praetor.state.ChangeSet;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import java.util.HashMap;
@@ -84,7 +86,7 @@ public final class LogTelemetry implements LogObserver {
     }
 
     @Override
-    public void batchApplied() {
+    public void committed(StateSnapshot snapshot, ChangeSet changes) {
         if (batch > 0) {
             batchTime.add(batchNanos / 1e6);
             batchSize.set(batch);

@@ -42,7 +42,9 @@ import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.watch.WatchSettings;
+import dev.praetor.state.ChangeSet;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -92,7 +94,7 @@ class TelemetryTest {
         log.applied(set("set"), -1, 1_500_000);
         log.applied(set("cas"), 4_000_000, 1_000_000);
         log.applied(new Command(MessageType.TOMBSTONE, new TombstoneRequest("dc1", "reap", 1, NO_TOKEN)), 0, 1_000_000);
-        log.batchApplied();
+        log.committed(new StateMachine().snapshot(), ChangeSet.EMPTY);
         assertThat(json())
                 .contains("{\"Name\":\"consul.fsm.kvs\",\"Count\":2,\"Rate\":0.2,\"Sum\":2,\"Min\":0.5,\"Max\":1.5,")
                 .contains("\"Labels\":{\"op\":\"set\"}")
