@@ -30,12 +30,12 @@ final class ConsensusFactories {
     }
 
     static ConsensusFactory of(ServerSettings settings, ServerTools tools, FatalErrorHandler fatal) {
+        Member self = new Member(settings.nodeId(), settings.serverAddress(), true);
         Path directory = directory(settings);
         if (directory == null) {
             return (machine, listener) ->
-                    LocalConsensus.singleNode(member(settings), machine, listener, tools.clock(), tools.timers());
+                    LocalConsensus.singleNode(self, machine, listener, tools.clock(), tools.timers());
         }
-        Member self = member(settings);
         ServerLinks links = tools.links();
         RaftTransport transport = links == null ? null : links.raft();
         JRaftSettings raft = new JRaftSettings(
@@ -56,10 +56,5 @@ final class ConsensusFactories {
                 tools.timers(),
                 tools.logObserver().raft(),
                 fatal);
-    }
-
-    /** Returns this server as a Raft peer. */
-    private static Member member(ServerSettings settings) {
-        return new Member(settings.nodeId(), settings.serverAddress(), true);
     }
 }

@@ -55,6 +55,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestRouting implements Router, AutoCloseable {
 
+    /** The entry for RPCs from this process: this object, behind the relay if there is one. */
+    final Router router;
+
     final DatacenterRoutes datacenters;
     final Replication replication;
     final TokenResolver tokens;
@@ -82,6 +85,7 @@ final class RequestRouting implements Router, AutoCloseable {
         this.writes = writes;
         Consensus consensus = writes.consensus();
         relay = extensions.relay();
+        router = relay == null ? this : relay.router(this);
         observer = extensions.callObserver().apply(consensus);
         ServerLinks links = tools.links();
         ServerTimings timings = settings.timings();
@@ -184,7 +188,7 @@ final class RequestRouting implements Router, AutoCloseable {
                 settings.acl().allowByDefault());
         TokenResolver local = LeaderTokens.wrapResolver(stored, tools.links(), leader, tools.timers());
         TokenResolver own = replication.tokenResolver(local, tools.watchExecutor());
-        return settings.acl().resolverDecorator().apply(relay == null ? own : relay.tokens(own));
+        return settings.acl().resolverDecorator().apply(relay == null ? own : relay.tokens(own, router));
     }
 
     private boolean hasInitialTokens() {

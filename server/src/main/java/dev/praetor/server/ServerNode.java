@@ -4,6 +4,7 @@ import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.FatalErrorHandler;
@@ -69,7 +70,6 @@ public final class ServerNode implements AutoCloseable {
     private final Watches watches;
     private final WriteChain writes;
     private final RequestRouting routing;
-    private final Router router;
     private final CallHandler calls;
     private final WriteOrigins origins;
     private final SnapshotService snapshots;
@@ -103,7 +103,6 @@ public final class ServerNode implements AutoCloseable {
         Relay relay = extensions.relay();
         Services services = new Services();
         routing = new RequestRouting(settings, tools, extensions, writes, services, watches.applied());
-        router = relay == null ? routing : relay.router(routing);
         origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
         CallHandler localCalls = new RpcCalls(services, routing, origins);
         calls = relay == null ? localCalls : relay.calls(localCalls);
@@ -158,7 +157,7 @@ public final class ServerNode implements AutoCloseable {
                 writes.features(),
                 new PoolBroadcast(tools.pools().lan()),
                 new NodeNames(consensus, tools.pools().lan(), settings),
-                new MeshCa(caTools, router),
+                new MeshCa(caTools, routing.router),
                 writes.quota(),
                 () -> builtIn.agentless.isNameReserved(consensus.snapshot()));
     }
@@ -222,7 +221,7 @@ public final class ServerNode implements AutoCloseable {
                 rule,
                 log,
                 tasks,
-                links);
+                links, new ExpiryClock(clock));
         try {
             return new ServerNode(
                     settings, tools, ConsensusFactories.of(settings, tools, fatal), extensions, threads::close);
@@ -261,7 +260,7 @@ public final class ServerNode implements AutoCloseable {
 
     /** Returns the router that sends RPCs to this server or another. */
     public Router router() {
-        return router;
+        return routing.router;
     }
 
     /** Returns the routes to other datacenters. */

@@ -3,6 +3,7 @@ package dev.praetor.server;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.consensus.local.LocalConsensus;
@@ -96,7 +97,7 @@ public final class TestServer implements AutoCloseable {
                         cluster.rule,
                         LogObserver.NONE,
                         LeaderObserver.NONE,
-                        cluster.links()),
+                        cluster.links(), new ExpiryClock(clock)),
                 (machine, listener) ->
                         LocalConsensus.start(id, cluster.consensus, machine, listener, cluster.applyExecutor(id)),
                 cluster.release.extensions());

@@ -1,17 +1,13 @@
 package dev.praetor.migration.standby;
 
 import dev.praetor.base.memory.HeapShare;
-import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.migration.StoredMigration;
-import dev.praetor.protocol.Caller;
-import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
-import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.RemoteObserver;
 import dev.praetor.protocol.auth.RemoteSettings;
 import dev.praetor.protocol.auth.TokenResolver;
@@ -58,7 +54,6 @@ public final class Standby implements Relay {
     private volatile @Nullable WriteBarrier barrier;
     private volatile @Nullable ServerContext context;
     private volatile @Nullable LeaderTasks tasks;
-    private volatile @Nullable Router router;
     private String loggedPhase = "";
 
     /**
@@ -138,15 +133,8 @@ public final class Standby implements Relay {
     }
 
     @Override
-    public TokenResolver tokens(TokenResolver local) {
-        // The server creates its router after its token resolver.
-        Router deferred = new Router() {
-            @Override
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                return Objects.requireNonNull(router).call(method, request, caller);
-            }
-        };
-        AclCalls lookups = new AclCalls(deferred, datacenter, datacenter, tools.blocking());
+    public TokenResolver tokens(TokenResolver local, Router router) {
+        AclCalls lookups = new AclCalls(router, datacenter, datacenter, tools.blocking());
         return new SwitchedTokens(
                 local,
                 new RemoteTokenResolver(
@@ -156,9 +144,7 @@ public final class Standby implements Relay {
 
     @Override
     public Router router(Router local) {
-        Router switched = new SwitchedRouter(local, calls, requests);
-        router = switched;
-        return switched;
+        return new SwitchedRouter(local, calls, requests);
     }
 
     @Override

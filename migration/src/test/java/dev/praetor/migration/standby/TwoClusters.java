@@ -2,6 +2,7 @@ package dev.praetor.migration.standby;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.SerialExecutor;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.consensus.local.LocalConsensus;
@@ -153,7 +154,7 @@ final class TwoClusters implements AutoCloseable {
                         new BesideConsul(),
                         LogObserver.NONE,
                         LeaderObserver.NONE,
-                        links),
+                        links, new ExpiryClock(clock)),
                 (machine, listener) -> LocalConsensus.start(
                         id(port), port == CONSUL ? raft(CONSUL) : raft, machine, listener, executor),
                 standby == null

@@ -9,6 +9,7 @@ import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Time;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
@@ -148,7 +149,7 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
                 ServerRule.ALL,
                 log,
                 tasks,
-                links(settings.nodeName()));
+                links(settings.nodeName()), new ExpiryClock(time.clock()));
         ExecutorService apply = threads("apply", 1);
         ServerNode started = ServerNode.start(
                 settings,

@@ -16,11 +16,11 @@ public interface Relay extends ServerModule {
     /** Returns the rule for Raft peers. */
     ServerRule serverRule();
 
-    /** Wraps the Raft node, below admission and above the phase gate. */
+    /** Adds the barrier to the write chain; {@code WriteChain.over} explains its position. */
     Consensus consensus(Consensus local);
 
-    /** Called only if ACLs are enabled. */
-    TokenResolver tokens(TokenResolver local);
+    /** Called only if ACLs are enabled, with the result of {@link #router}. */
+    TokenResolver tokens(TokenResolver local, Router router);
 
     /** Wraps the router for calls from this process. */
     Router router(Router local);

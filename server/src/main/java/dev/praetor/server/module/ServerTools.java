@@ -37,33 +37,4 @@ public record ServerTools(
         LogObserver logObserver,
         LeaderObserver leaderObserver,
         @Nullable ServerLinks links,
-        ExpiryClock expiry) {
-
-    /** Starts a new expiry clock. */
-    public ServerTools(
-            Clock clock,
-            Timers timers,
-            Executor watchExecutor,
-            Executor readExecutor,
-            Executor leaderExecutor,
-            RandomGenerator random,
-            Pools pools,
-            ServerRule serverRule,
-            LogObserver logObserver,
-            LeaderObserver leaderObserver,
-            @Nullable ServerLinks links) {
-        this(
-                clock,
-                timers,
-                watchExecutor,
-                readExecutor,
-                leaderExecutor,
-                random,
-                pools,
-                serverRule,
-                logObserver,
-                leaderObserver,
-                links,
-                new ExpiryClock(clock));
-    }
-}
+        ExpiryClock expiry) {}

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.consensus.CommandCodec;
@@ -97,7 +98,7 @@ final class ReplicatedServer implements AutoCloseable {
                 ServerRule.ALL,
                 LogObserver.NONE,
                 LeaderObserver.NONE,
-                null);
+                null, new ExpiryClock(clock));
         leader = ServerNode.start(
                 settings,
                 tools,
