@@ -221,7 +221,8 @@ public final class ServerNode implements AutoCloseable {
                 rule,
                 log,
                 tasks,
-                links, new ExpiryClock(clock));
+                links,
+                new ExpiryClock(clock));
         try {
             return new ServerNode(
                     settings, tools, ConsensusFactories.of(settings, tools, fatal), extensions, threads::close);

@@ -97,7 +97,8 @@ public final class TestServer implements AutoCloseable {
                         cluster.rule,
                         LogObserver.NONE,
                         LeaderObserver.NONE,
-                        cluster.links(), new ExpiryClock(clock)),
+                        cluster.links(),
+                        new ExpiryClock(clock)),
                 (machine, listener) ->
                         LocalConsensus.start(id, cluster.consensus, machine, listener, cluster.applyExecutor(id)),
                 cluster.release.extensions());

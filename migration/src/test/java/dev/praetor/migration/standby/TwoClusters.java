@@ -154,7 +154,8 @@ final class TwoClusters implements AutoCloseable {
                         new BesideConsul(),
                         LogObserver.NONE,
                         LeaderObserver.NONE,
-                        links, new ExpiryClock(clock)),
+                        links,
+                        new ExpiryClock(clock)),
                 (machine, listener) -> LocalConsensus.start(
                         id(port), port == CONSUL ? raft(CONSUL) : raft, machine, listener, executor),
                 standby == null

@@ -149,7 +149,8 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
                 ServerRule.ALL,
                 log,
                 tasks,
-                links(settings.nodeName()), new ExpiryClock(time.clock()));
+                links(settings.nodeName()),
+                new ExpiryClock(time.clock()));
         ExecutorService apply = threads("apply", 1);
         ServerNode started = ServerNode.start(
                 settings,

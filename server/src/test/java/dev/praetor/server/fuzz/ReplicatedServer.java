@@ -98,7 +98,8 @@ final class ReplicatedServer implements AutoCloseable {
                 ServerRule.ALL,
                 LogObserver.NONE,
                 LeaderObserver.NONE,
-                null, new ExpiryClock(clock));
+                null,
+                new ExpiryClock(clock));
         leader = ServerNode.start(
                 settings,
                 tools,
