@@ -29,6 +29,6 @@ public record CheckSettings(
 
     /** Returns a check's output limit in bytes. */
     public int outputMaximum(Probe probe) {
-        return Output.maximum(probe, outputMaxSize);
+        return Output.maximum(probe.outputMaxSize(), outputMaxSize);
     }
 }

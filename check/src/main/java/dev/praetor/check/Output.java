@@ -3,14 +3,21 @@ package dev.praetor.check;
 import dev.praetor.base.Bytes;
 import java.nio.charset.StandardCharsets;
 
-/** Truncates check output (semantics.md 5.8). Pure. */
+/** Formats and truncates check output (semantics.md 5.8). Pure. */
 public final class Output {
+
+    public static final String TTL_EXPIRED = "TTL expired";
 
     private Output() {}
 
     /** Returns a check's output limit in bytes. A definition can lower the agent's limit but not raise it. */
-    public static int maximum(Probe probe, int agentLimit) {
-        return probe.outputMaxSize() > 0 ? Math.min(probe.outputMaxSize(), agentLimit) : agentLimit;
+    public static int maximum(int definedLimit, int agentLimit) {
+        return definedLimit > 0 ? Math.min(definedLimit, agentLimit) : agentLimit;
+    }
+
+    /** Returns the output of a TTL check that has expired. */
+    public static String expired(String lastOutput) {
+        return lastOutput.isEmpty() ? TTL_EXPIRED : TTL_EXPIRED + " (last output before timeout follows): " + lastOutput;
     }
 
     /** Truncates the output of a TTL update, keeping its start and appending the total size. */

@@ -11,6 +11,7 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.catalog.HealthCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code maint}: enables, disables or shows maintenance mode for the node or one of its services. */
 public final class MaintCommand implements Command {
-
-    private static final String NODE_CHECK = "_node_maintenance";
-    private static final String SERVICE_CHECK = "_service_maintenance:";
 
     private final FlagSet commandFlags = new FlagSet();
     private final Setting<Boolean> enable = commandFlags.bool("enable", "Enables maintenance mode.");
@@ -93,9 +91,9 @@ public final class MaintCommand implements Command {
         }
         checks.forEach((id, value) -> {
             Map<String, @Nullable Object> check = Fields.object(value);
-            if (id.equals(NODE_CHECK)) {
+            if (id.equals(HealthCheck.NODE_MAINTENANCE)) {
                 printEntry(terminal, "Node", "Name:   " + node, check);
-            } else if (id.startsWith(SERVICE_CHECK)) {
+            } else if (id.startsWith(HealthCheck.SERVICE_MAINTENANCE)) {
                 printEntry(terminal, "Service", "ID:     " + Fields.text(check, "ServiceID"), check);
             }
         });

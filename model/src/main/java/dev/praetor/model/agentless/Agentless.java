@@ -58,9 +58,9 @@ public final class Agentless {
         return "A service of Kind " + GoQuote.quote(kind) + " needs a local agent";
     }
 
-    /** Whether a check ID would say something about the whole node, and so about other services. */
+    /** Whether a check ID is reserved for node checks, which would affect every service on the shared node. */
     public static boolean isReservedCheck(String id) {
-        return id.equalsIgnoreCase(HealthCheck.SERF_HEALTH) || id.equalsIgnoreCase("_node_maintenance");
+        return id.equalsIgnoreCase(HealthCheck.SERF_HEALTH) || id.equalsIgnoreCase(HealthCheck.NODE_MAINTENANCE);
     }
 
     public static boolean isNode(String name) {

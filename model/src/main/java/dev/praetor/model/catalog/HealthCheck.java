@@ -53,6 +53,16 @@ public record HealthCheck(
     /** The ID of the node check that reflects whether the node's agent is alive in gossip. */
     public static final String SERF_HEALTH = "serfHealth";
 
+    /** The ID of the check that puts a node into maintenance mode. */
+    public static final String NODE_MAINTENANCE = "_node_maintenance";
+
+    /** Precedes the service ID in the ID of the check that puts a service instance into maintenance mode. */
+    public static final String SERVICE_MAINTENANCE = "_service_maintenance:";
+
+    public boolean isMaintenance() {
+        return checkId.equals(NODE_MAINTENANCE) || checkId.startsWith(SERVICE_MAINTENANCE);
+    }
+
     public boolean isPassing() {
         return status.equals(PASSING);
     }

@@ -75,9 +75,4 @@ public final class ServicePolicy {
     public static boolean isHeld(HealthCheck check) {
         return check.isCritical() && check.output().startsWith(FLAPPING);
     }
-
-    /** Returns whether a check is the marker of node or service maintenance, to which neither policy applies. */
-    public static boolean isMaintenance(HealthCheck check) {
-        return check.checkId().equals("_node_maintenance") || check.checkId().startsWith("_service_maintenance:");
-    }
 }

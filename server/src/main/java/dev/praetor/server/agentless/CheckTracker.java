@@ -19,7 +19,6 @@ import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.agentless.CheckHeartbeat;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.txn.TxnRequest;
@@ -33,8 +32,8 @@ import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.agentless.StoredDefinition;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.command.Command;
-import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,7 +115,7 @@ public final class CheckTracker implements LeaderTask {
     }
 
     private void load(StateSnapshot state) {
-        owning = CheckDefinitions.existIn(state) && UsedFeatures.contains(state, Feature.AGENTLESS);
+        owning = CheckDefinitions.areActive(state);
         if (!owning) {
             return;
         }
@@ -150,10 +149,7 @@ public final class CheckTracker implements LeaderTask {
             load(state);
         }
         if (!checks.isEmpty()) {
-            changes.forEach(CatalogTables.CHECKS, change -> {
-                HealthCheck row = Objects.requireNonNull(change.after() == null ? change.before() : change.after());
-                refresh(state, row.node(), row.checkId());
-            });
+            changes.forEach(CatalogTables.CHECKS, change -> refresh(state, change.row().node(), change.row().checkId()));
         }
     }
 
@@ -170,7 +166,7 @@ public final class CheckTracker implements LeaderTask {
 
     private TrackedCheck put(HealthCheck row, TrackedCheck.Rules rules) {
         long now = time.now();
-        CheckKey key = new CheckKey(row.node(), row.checkId());
+        CheckKey key = CheckKey.of(row);
         reserved.remove(key);
         TrackedCheck check = checks.computeIfAbsent(key, _ -> new TrackedCheck(row, rules, outputs, now));
         check.redefine(rules, now);
@@ -296,13 +292,12 @@ public final class CheckTracker implements LeaderTask {
         if (check == null && CheckDefinitions.get(state, beat.checkId()) != null) {
             throw new TryAgainException("Check " + GoQuote.quote(beat.checkId()) + " has not been loaded yet");
         }
-        if (check == null || !check.rules().ttl().isPositive()) {
+        if (check == null || !check.hasTtl()) {
             throw new RpcException(
                     ErrorCode.CHECK_WITHOUT_TTL, "CheckID \"" + beat.checkId() + "\" does not have associated TTL");
         }
         AgentlessSettings current = leaseSettings();
-        int ownLimit = check.rules().outputMaxSize();
-        int limit = ownLimit > 0 ? Math.min(ownLimit, current.outputMaxSize()) : current.outputMaxSize();
+        int limit = Output.maximum(check.rules().outputMaxSize(), current.outputMaxSize());
         String output = current.discardOutput() ? "" : Output.truncateHead(beat.output(), limit);
         if (check.heartbeat(beat.status(), output, time.now())) {
             write(check, author.get());
@@ -432,6 +427,7 @@ public final class CheckTracker implements LeaderTask {
 
     private synchronized void proposed(WriteQueue queue, WriteQueue.Batch batch, Outcome<Submission> outcome) {
         String error = Submission.error(outcome);
+        // A failed check-and-set means that the row has changed. The retry reads it again.
         boolean conflict = outcome instanceof Outcome.Success<Submission>(Submission.Applied applied)
                 && applied.result() instanceof TxnResponse response
                 && response.errors() != null;

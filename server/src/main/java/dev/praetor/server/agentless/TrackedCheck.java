@@ -1,6 +1,7 @@
 package dev.praetor.server.agentless;
 
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.Output;
 import dev.praetor.check.Probe;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.model.agentless.AgentlessSettings;
@@ -25,7 +26,6 @@ import java.time.Duration;
  */
 final class TrackedCheck {
 
-    private static final String TTL_EXPIRED = "TTL expired";
     private static final long NEVER = -1;
 
     /**
@@ -115,11 +115,11 @@ final class TrackedCheck {
         return running;
     }
 
-    /** Takes over a status that someone else has written. */
+    /** Takes over the status of the check's row, which another writer may have changed. */
     void adopt(HealthCheck row, long now) {
         hasService = !row.serviceId().isEmpty();
         if (!ServicePolicy.isHeld(row) && !row.status().equals(status)) {
-            ttlExpired = hasTtl() && row.isCritical() && row.output().startsWith(TTL_EXPIRED);
+            ttlExpired = hasTtl() && row.isCritical() && row.output().startsWith(Output.TTL_EXPIRED);
             set(row.status(), row.output(), ttlExpired, now);
             output.share(row.output());
             outputUnwritten = false;
@@ -159,11 +159,7 @@ final class TrackedCheck {
 
     /** A TTL that expires again after a restart must not make the output grow. */
     private String expiryOutput() {
-        String last = output();
-        if (last.startsWith(TTL_EXPIRED)) {
-            return last;
-        }
-        return last.isEmpty() ? TTL_EXPIRED : TTL_EXPIRED + " (last output before timeout follows): " + last;
+        return output().startsWith(Output.TTL_EXPIRED) ? output() : Output.expired(output());
     }
 
     private boolean set(String newStatus, String newOutput, boolean isEvidence, long now) {
@@ -172,12 +168,12 @@ final class TrackedCheck {
         } else if (leaseStartedAt == NEVER) {
             leaseStartedAt = now;
         }
-        output.set(newOutput, !newStatus.equals(status));
-        if (newStatus.equals(status)) {
-            return false;
+        boolean changed = !newStatus.equals(status);
+        output.set(newOutput, changed);
+        if (changed) {
+            status = newStatus;
         }
-        status = newStatus;
-        return true;
+        return changed;
     }
 
     /** Returns the nanoseconds until the instance expires, or {@link Long#MAX_VALUE} if no lease is running. */

@@ -22,8 +22,6 @@ import java.util.List;
  */
 public final class SharedNodeRules {
 
-    private static final String MAINTENANCE = "_service_maintenance:";
-
     private SharedNodeRules() {}
 
     /** Returns whether a request may write a check on that node, and so needs a precondition whatever its token allows. */
@@ -56,7 +54,7 @@ public final class SharedNodeRules {
                     "belongs to " + owner + "; check IDs on the node " + Agentless.NODE
                             + " must be unique in the datacenter, so omit CheckID or include the instance's ID in it");
         }
-        if (Names.lower(checkId).startsWith(MAINTENANCE) && !Names.same(checkId, MAINTENANCE + serviceId)) {
+        if (Names.lower(checkId).startsWith(HealthCheck.SERVICE_MAINTENANCE) && !Names.same(checkId, HealthCheck.SERVICE_MAINTENANCE + serviceId)) {
             throw conflict(checkId, "is reserved for the maintenance mode of another instance; choose another ID");
         }
     }

@@ -2,6 +2,7 @@ package dev.praetor.server.flap;
 
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.state.catalog.CheckKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

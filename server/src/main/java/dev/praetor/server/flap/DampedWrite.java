@@ -6,6 +6,7 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.config.FindPolicies;
 import dev.praetor.state.table.Names;
@@ -36,7 +37,7 @@ final class DampedWrite {
 
     /** Returns the flap window of a check's service, or zero if the check is not damped. */
     static Duration window(StateSnapshot state, HealthCheck check) {
-        ServiceInstance instance = check.serviceId().isEmpty() || ServicePolicy.isMaintenance(check)
+        ServiceInstance instance = check.serviceId().isEmpty() || check.isMaintenance()
                 ? null
                 : CatalogReads.service(state, check.node(), check.serviceId());
         return instance == null

@@ -17,6 +17,7 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.Applied;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.catalog.ListChecksInState;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;

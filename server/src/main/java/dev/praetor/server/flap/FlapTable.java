@@ -4,6 +4,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CheckKey;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;

@@ -7,6 +7,7 @@ import dev.praetor.model.operator.SystemMetadataEntry;
 import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.system.SystemMetadata;
 import dev.praetor.state.system.SystemStateModule;

@@ -2,6 +2,7 @@ package dev.praetor.server.probe;
 
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
+import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.table.HeapSize;
 import java.util.HashMap;
 import java.util.Map;

@@ -6,6 +6,7 @@ import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CheckKey;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,7 +36,7 @@ final class ExternalChecks {
 
     /** Starts, restarts or stops a check to match the state. */
     void update(StateSnapshot state, CheckKey key) {
-        HealthCheck row = CatalogReads.check(state, key.node(), key.checkId());
+        HealthCheck row = key.find(state);
         if (row == null
                 || AgentlessNode.matches(state, key.node())
                 || !ExternalDefinitions.hasTarget(row)

@@ -8,6 +8,7 @@ import dev.praetor.server.agentless.OutputMemory;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.server.module.ServerContext;
+import dev.praetor.state.catalog.CheckKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -368,8 +369,20 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
     private List<WorkerLink> ranked(Assignment check) {
         List<WorkerLink> ranked = new ArrayList<>(healthy);
-        ranked.sort(Comparator.comparingLong(link -> check.key.weight(link.server)));
+        ranked.sort(Comparator.comparingLong(link -> weight(check.key, link.server)));
         return ranked;
+    }
+
+    /** Returns a server's rendezvous hash for a check. Every leader computes the same value. */
+    private static long weight(CheckKey check, String serverId) {
+        return mix(mix(mix(serverId.hashCode()) + check.node().hashCode()) + check.checkId().hashCode());
+    }
+
+    /** The SplitMix64 finalizer. */
+    private static long mix(long value) {
+        long mixed = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
+        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+        return mixed ^ (mixed >>> 31);
     }
 
     private static WorkerLink ownerOf(Assignment check) {

@@ -18,7 +18,7 @@ import dev.praetor.state.agentless.StoredDefinition;
 import dev.praetor.state.catalog.AgentlessNode;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
-import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.tree.Cursor;
 import java.time.Duration;
 import java.util.Queue;
@@ -118,8 +118,7 @@ final class ProbeFeed {
     /** A restore can bring definitions into a cluster whose feature gate is still closed. */
     private void loadOwnedOnceAllowed(StateSnapshot state) {
         if (!probesOwned.get()
-                && CheckDefinitions.existIn(state)
-                && UsedFeatures.contains(state, Feature.AGENTLESS)
+                && CheckDefinitions.areActive(state)
                 && probesOwned.compareAndSet(false, true)) {
             executor.execute(() -> markNode(state(), Agentless.NODE));
         }
@@ -203,7 +202,7 @@ final class ProbeFeed {
     }
 
     private void updateOwned(StateSnapshot state, CheckKey key) {
-        HealthCheck row = CatalogReads.check(state, key.node(), key.checkId());
+        HealthCheck row = key.find(state);
         StoredDefinition stored = CheckDefinitions.get(state, key.checkId());
         if (row == null || stored == null || agentless.settings().suspended()) {
             coordinator.remove(key);

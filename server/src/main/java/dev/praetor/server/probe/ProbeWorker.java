@@ -154,7 +154,7 @@ final class ProbeWorker {
 
     private Runnable probe(ProbeJob job) {
         CheckType check = job.check();
-        int maximum = Output.maximum(check.probe(), outputMaxSize);
+        int maximum = Output.maximum(check.probe().outputMaxSize(), outputMaxSize);
         return runner.start(check, allowed, maximum, result -> onResult(job, result, maximum));
     }
 

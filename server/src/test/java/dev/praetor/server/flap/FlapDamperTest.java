@@ -24,6 +24,7 @@ import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CheckKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

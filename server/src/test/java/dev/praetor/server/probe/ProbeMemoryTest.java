@@ -14,6 +14,7 @@ import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.probe.ProbeReport;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.server.TestServer;
+import dev.praetor.state.catalog.CheckKey;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.lifecycle.AgentlessCommands;
 import java.util.ArrayList;

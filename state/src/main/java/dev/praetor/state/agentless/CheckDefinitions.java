@@ -6,7 +6,6 @@ import dev.praetor.model.operator.SystemMetadataEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.feature.UsedFeatures;
-import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
 import dev.praetor.state.system.SystemMetadata;
 import dev.praetor.state.table.Names;
@@ -32,6 +31,11 @@ public final class CheckDefinitions {
         return ENTRIES.existsIn(state);
     }
 
+    /** Returns whether there are definitions that servers may run. Restored ones wait until the feature is in use. */
+    public static boolean areActive(StateReader state) {
+        return existIn(state) && UsedFeatures.contains(state, Feature.AGENTLESS);
+    }
+
     public static @Nullable StoredDefinition get(StateReader state, String checkId) {
         return parse(SystemMetadata.get(state, key(checkId)));
     }
@@ -47,8 +51,7 @@ public final class CheckDefinitions {
     /** Visits the lowercase ID of each check whose definition was added, replaced or removed. */
     public static void forEachChange(ChangeSet changes, Consumer<String> visitor) {
         changes.forEach(KeptTables.KEPT, change -> {
-            KeptRecord row = change.after() == null ? change.before() : change.after();
-            StoredDefinition definition = row == null ? null : parse(ENTRIES.entryOf(row));
+            StoredDefinition definition = parse(ENTRIES.entryOf(change.row()));
             if (definition != null) {
                 visitor.accept(definition.checkId());
             }

@@ -113,9 +113,7 @@ final class TtlCheck implements RunningCheck {
                 return;
             }
             expired = true;
-            output = lastOutput.isEmpty()
-                    ? "TTL expired"
-                    : "TTL expired (last output before timeout follows): " + lastOutput;
+            output = Output.expired(lastOutput);
         }
         results.report(check, CheckResult.critical(output));
     }

@@ -8,29 +8,18 @@ import dev.praetor.model.catalog.NodeService;
 /** Builds the checks that represent maintenance mode (semantics.md 5.11). Pure. */
 public final class Maintenance {
 
-    public static final String NODE_CHECK = "_node_maintenance";
-    private static final String SERVICE_CHECK_PREFIX = "_service_maintenance:";
-
     private Maintenance() {}
-
-    public static String serviceCheckId(String serviceId) {
-        return SERVICE_CHECK_PREFIX + serviceId;
-    }
-
-    public static boolean isMaintenance(String checkId) {
-        return checkId.equals(NODE_CHECK) || checkId.startsWith(SERVICE_CHECK_PREFIX);
-    }
 
     static HealthCheck ofNode(String node, String reason) {
         return base(node, reason, "node")
-                .checkId(NODE_CHECK)
+                .checkId(HealthCheck.NODE_MAINTENANCE)
                 .name("Node Maintenance Mode")
                 .build();
     }
 
     public static HealthCheck ofService(String node, NodeService service, String reason) {
         return base(node, reason, "service")
-                .checkId(serviceCheckId(service.id()))
+                .checkId(HealthCheck.SERVICE_MAINTENANCE + service.id())
                 .name("Service Maintenance Mode")
                 .serviceId(service.id())
                 .serviceName(service.service())

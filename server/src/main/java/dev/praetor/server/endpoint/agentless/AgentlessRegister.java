@@ -117,7 +117,10 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
                 .count();
     }
 
-    /** Requires write permission on the service, and on the instance and checks that it replaces. Takes no check from another instance. */
+    /**
+     * Requires write permission on the service, and on the instance and checks that it replaces. Rejects a check whose
+     * ID belongs to another instance.
+     */
     private static void authorize(Permissions permissions, ClusterRegistration command, StateSnapshot state) {
         StoredPermissions stored = new StoredPermissions(permissions, state);
         if (command.service() != null) {
@@ -152,7 +155,7 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
                 .name(check.name())
                 .notes(check.notes())
                 .serviceId(serviceId);
-        if (owned.definition().isEmpty() && Names.same(id, "_service_maintenance:" + serviceId)) {
+        if (owned.definition().isEmpty() && Names.same(id, HealthCheck.SERVICE_MAINTENANCE + serviceId)) {
             HealthCheck existing = CatalogReads.check(state, Agentless.NODE, id);
             if (existing != null && Names.same(existing.serviceId(), serviceId)) {
                 // Enabling it again keeps the original reason.

@@ -3,7 +3,6 @@ package dev.praetor.server.endpoint.health;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.InstanceSet;
-import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
@@ -49,7 +48,7 @@ public final class Protection {
         return instance.checks() != null
                 && instance.checks().stream()
                         .filter(HealthCheck::isCritical)
-                        .anyMatch(check -> ServicePolicy.isMaintenance(check)
+                        .anyMatch(check -> check.isMaintenance()
                                 || (sidecar && check.type().equals("alias")));
     }
 }

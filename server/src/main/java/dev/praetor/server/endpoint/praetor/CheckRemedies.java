@@ -8,9 +8,6 @@ import dev.praetor.server.endpoint.ShellWord;
 /** Describes how to make a check pass again, for service operators. Pure. */
 final class CheckRemedies {
 
-    private static final String NODE_MAINTENANCE = "_node_maintenance";
-    private static final String SERVICE_MAINTENANCE = "_service_maintenance:";
-
     private CheckRemedies() {}
 
     /**
@@ -37,7 +34,7 @@ final class CheckRemedies {
                     + HealthCheck.SERF_HEALTH + " check first.";
         }
         if (check.type().isEmpty()
-                && (check.checkId().equals(NODE_MAINTENANCE) || check.checkId().startsWith(SERVICE_MAINTENANCE))) {
+                && check.isMaintenance()) {
             return "Maintenance mode was enabled in the catalog. To disable it, use the web UI or remove this check"
                     + " through /v1/catalog/deregister.";
         }
@@ -45,7 +42,7 @@ final class CheckRemedies {
         return switch (check.type()) {
             case "maintenance" ->
                 "Maintenance mode is enabled. To disable it, run `praetor maint -disable"
-                        + (check.checkId().equals(NODE_MAINTENANCE)
+                        + (check.checkId().equals(HealthCheck.NODE_MAINTENANCE)
                                 ? ""
                                 : " -service=" + ShellWord.of(check.serviceId()))
                         + RemoveCommand.TOKEN_FLAG + "` on " + place + ".";

@@ -27,7 +27,7 @@ final class AgentHealth {
     static String status(List<HealthCheck> checks) {
         String worst = HealthCheck.PASSING;
         for (HealthCheck check : checks) {
-            String status = Maintenance.isMaintenance(check.checkId()) ? HealthCheck.MAINTENANCE : check.status();
+            String status = check.isMaintenance() ? HealthCheck.MAINTENANCE : check.status();
             worst = worse(worst, status);
         }
         return worst;

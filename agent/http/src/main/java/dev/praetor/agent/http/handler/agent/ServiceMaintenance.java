@@ -4,9 +4,9 @@ import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.Done;
-import dev.praetor.agent.local.Maintenance;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.agentless.ClusterDeregistration;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
@@ -39,7 +39,7 @@ public final class ServiceMaintenance implements Handler {
                         request,
                         api.hasService(id),
                         AgentlessMethods.DEREGISTER,
-                        token -> new ClusterDeregistration("", id, Maintenance.serviceCheckId(id), token),
+                        token -> new ClusterDeregistration("", id, HealthCheck.SERVICE_MAINTENANCE + id, token),
                         local);
     }
 
