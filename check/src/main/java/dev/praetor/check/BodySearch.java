@@ -7,13 +7,16 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Searches a response body for an expression. That can take seconds, and virtual threads are not preempted, so long
- * searches run on platform threads and take turns on one core. The matcher has no hook but its input, which is why this
- * is a {@link CharSequence}. Owned by one probe.
+ * Searches a response body for an expression. Owned by one probe.
+ *
+ * <p>A search can take seconds, and virtual threads are not preempted, so a few searches could stall all other probes.
+ * Long searches therefore run on platform threads, and take turns so that together they use one core. The matcher has no
+ * callback in which a search could yield or notice its deadline. This class wraps the body as a {@link CharSequence} and
+ * does both in {@link #charAt}.
  */
 final class BodySearch implements CharSequence {
 
-    /** States times characters; at most about 15 ms. */
+    /** A step is one instruction of the expression applied to one character. A turn takes at most about 15 ms. */
     private static final int STEPS_PER_TURN = 1 << 20;
 
     /** Static, because the whole process shares the CPU. */

@@ -3,7 +3,6 @@ package dev.praetor.check;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.HealthCheck;
 import java.net.MalformedURLException;
-import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +27,8 @@ public final class CheckRules {
     public static @Nullable String violation(CheckType type) {
         Probe probe = type.probe();
         CheckKind kind = CheckKind.running(probe);
-        boolean interval = isPositive(probe.interval());
-        boolean ttl = isPositive(probe.ttl());
+        boolean interval = probe.interval().isPositive();
+        boolean ttl = probe.ttl().isPositive();
         String extension = extensionViolation(probe);
         if (extension != null) {
             return extension;
@@ -68,10 +67,10 @@ public final class CheckRules {
         if (probe.postgreSQL().isEmpty()) {
             return probe.role().isEmpty() ? null : "Role can only be set for PostgreSQL checks";
         }
-        if (CheckKind.running(probe) != CheckKind.POSTGRESQL || CheckKind.isAlias(probe) || isPositive(probe.ttl())) {
+        if (CheckKind.running(probe) != CheckKind.POSTGRESQL || CheckKind.isAlias(probe) || probe.ttl().isPositive()) {
             return "PostgreSQL cannot be combined with another check type";
         }
-        if (!isPositive(probe.interval())) {
+        if (!probe.interval().isPositive()) {
             return "Interval must be > 0 for PostgreSQL checks";
         }
         if (!ROLES.contains(probe.role())) {
@@ -85,9 +84,5 @@ public final class CheckRules {
         } catch (MalformedURLException invalid) {
             return invalid.getMessage();
         }
-    }
-
-    private static boolean isPositive(Duration duration) {
-        return duration.isPositive();
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.check;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerTrust;
 import dev.praetor.base.tls.SystemCas;
@@ -30,7 +31,8 @@ public final class CheckTls {
     private final List<X509Certificate> trusted;
     private final String[] protocols;
 
-    /** Initialized lazily under this object's lock, because loading the system CAs is slow. */
+    /** Initialized lazily, because loading the system CAs is slow. */
+    @GuardedBy("this")
     private @Nullable ServerTrust serverTrust;
 
     private CheckTls(@Nullable Identity identity, List<X509Certificate> trusted, List<String> protocols) {

@@ -8,6 +8,7 @@ import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.socket.Lookup;
 import dev.praetor.base.tls.CertificateRejectedException;
 import dev.praetor.base.tls.ServerName;
+import dev.praetor.base.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -56,6 +57,11 @@ public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilte
         return new Dialer(() -> CheckTls.PLAIN, ProxySettings.NONE, observed, onRefusal);
     }
 
+    /** Returns Go's message for a failed connection or handshake. */
+    static String describe(IOException failure) {
+        return failure instanceof SSLException tls ? TlsFailure.describe(tls) : String.valueOf(failure.getMessage());
+    }
+
     /** Returns the target's allowed addresses; at least one. */
     List<InetSocketAddress> resolve(HostPort target, Deadline deadline) throws IOException {
         return filter.allowed(List.of(Lookup.resolve(target, deadline)));
@@ -68,8 +74,7 @@ public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilte
 
     /** Performs a TLS handshake for HTTP/2, using the check's TLS settings. */
     SSLSocket secureHttp2(Socket socket, HostPort target, Probe probe, Deadline deadline) throws IOException {
-        String name = probe.tlsServerName().isEmpty() ? target.host() : probe.tlsServerName();
-        return secure(socket, name, probe.tlsSkipVerify(), deadline, "h2");
+        return secure(socket, probe.serverName(target), probe.tlsSkipVerify(), deadline, "h2");
     }
 
     /**
@@ -78,8 +83,7 @@ public record Dialer(Supplier<CheckTls> tls, ProxySettings proxies, AddressFilte
      * @param serverName the name to send with SNI and to verify
      * @param skipVerify whether to accept any certificate
      * @param protocols the ALPN protocols; empty for HTTP/1 and plain TCP
-     * @throws SSLException if either side rejects the other's certificate; format it with
-     *     {@link dev.praetor.base.tls.TlsFailure}
+     * @throws SSLException if either side rejects the other's certificate; format it with {@link #describe}
      */
     SSLSocket secure(Socket socket, String serverName, boolean skipVerify, Deadline deadline, String... protocols)
             throws IOException {

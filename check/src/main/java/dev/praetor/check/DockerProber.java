@@ -1,6 +1,5 @@
 package dev.praetor.check;
 
-import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.time.Timers;
 import java.io.IOException;
@@ -9,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.event.Level;
 
-/** Runs a command in a Docker container and interprets its exit code like a script's. */
+/**
+ * Runs a command in a Docker container and interprets its exit code like a script's. After a timeout the command keeps
+ * running, because the Docker API cannot stop it.
+ */
 public final class DockerProber implements Prober {
 
     private final String container;
@@ -26,7 +28,7 @@ public final class DockerProber implements Prober {
     public DockerProber(Probe probe, int outputMaximum, Timers timers, Map<String, String> environment, CheckLog log) {
         this.container = probe.dockerContainerId();
         this.command = probe.scriptArgs() == null ? List.of() : List.copyOf(probe.scriptArgs());
-        this.timeout = probe.timeout().isPositive() ? probe.timeout() : ScriptProber.DEFAULT_TIMEOUT;
+        this.timeout = probe.effectiveTimeout();
         this.outputMaximum = outputMaximum;
         this.timers = timers;
         this.environment = environment;
@@ -41,21 +43,15 @@ public final class DockerProber implements Prober {
                 String id = engine.create(container, command);
                 String output = engine.start(container, id, outputMaximum);
                 if (deadline.isExpired()) {
-                    return timedOut(output);
+                    return ScriptProber.timedOut(timeout, output);
                 }
                 log.write(Level.TRACE, "Check output", "output", output);
                 return ScriptProber.toResult(engine.exitCode(container, id), output);
             } catch (IOException cause) {
                 String reason = String.valueOf(cause.getMessage());
                 log.write(Level.DEBUG, "Check failed", "error", reason);
-                return deadline.isExpired() ? timedOut("") : CheckResult.critical(reason);
+                return deadline.isExpired() ? ScriptProber.timedOut(timeout, "") : CheckResult.critical(reason);
             }
         }
-    }
-
-    /** The command keeps running in its container, because the Docker API cannot stop it. */
-    private CheckResult timedOut(String output) {
-        String message = "Timed out (" + GoDuration.format(timeout) + ") running check";
-        return CheckResult.critical(output.isEmpty() ? message : message + "\n\n" + output);
     }
 }

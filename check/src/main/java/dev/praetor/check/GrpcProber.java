@@ -3,7 +3,6 @@ package dev.praetor.check;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.time.Timers;
-import dev.praetor.base.tls.TlsFailure;
 import dev.praetor.grpc.http2.BlockingClient;
 import dev.praetor.grpc.http2.Http2Response;
 import java.io.IOException;
@@ -11,15 +10,12 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLException;
 
 /**
  * Calls {@code grpc.health.v1.Health/Check}. The part of the address after a slash names the service; without it, the
  * check covers the whole server.
  */
-public final class GrpcProber implements Prober {
-
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+final class GrpcProber implements Prober {
 
     private final String target;
     private final String server;
@@ -29,7 +25,7 @@ public final class GrpcProber implements Prober {
     private final Dialer dialer;
     private final Duration timeout;
 
-    public GrpcProber(Probe probe, Timers timers, Dialer dialer) {
+    GrpcProber(Probe probe, Timers timers, Dialer dialer) {
         this.target = probe.grpc();
         int slash = target.indexOf('/');
         this.server = slash < 0 ? target : target.substring(0, slash);
@@ -37,7 +33,7 @@ public final class GrpcProber implements Prober {
         this.probe = probe;
         this.timers = timers;
         this.dialer = dialer;
-        this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
+        this.timeout = probe.effectiveTimeout();
     }
 
     @Override
@@ -61,11 +57,8 @@ public final class GrpcProber implements Prober {
         if (probe.grpcUseTLS()) {
             try {
                 socket = dialer.secureHttp2(socket, HostPort.parse(server), probe, deadline);
-            } catch (SSLException cause) {
-                return unavailable(
-                        "transport: authentication handshake failed: " + TlsFailure.describe(cause), deadline);
             } catch (IOException cause) {
-                return unavailable("transport: authentication handshake failed: " + cause.getMessage(), deadline);
+                return unavailable("transport: authentication handshake failed: " + Dialer.describe(cause), deadline);
             }
         }
         try (BlockingClient client = new BlockingClient()) {

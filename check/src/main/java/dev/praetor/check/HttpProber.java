@@ -2,7 +2,6 @@ package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.time.Timers;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -10,7 +9,6 @@ import java.util.concurrent.CancellationException;
 /** Runs an HTTP check. By default, 2xx is passing, 429 is warning, and anything else is critical (semantics.md 5.2). */
 public final class HttpProber implements Prober {
 
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     static final int TOO_MANY_REQUESTS = 429;
 
     private final Timers timers;
@@ -40,7 +38,7 @@ public final class HttpProber implements Prober {
                 probe.tlsServerName(),
                 probe.tlsSkipVerify(),
                 !type.disableRedirects(),
-                probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT,
+                probe.effectiveTimeout(),
                 outputMaximum);
     }
 

@@ -2,7 +2,6 @@ package dev.praetor.check;
 
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.time.Timers;
-import dev.praetor.base.tls.TlsFailure;
 import dev.praetor.check.PostgresUrl.SslMode;
 import dev.praetor.check.PostgresWire.Refusal;
 import java.io.BufferedInputStream;
@@ -10,31 +9,16 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.Socket;
-import java.time.Duration;
 import javax.net.ssl.SSLException;
 
 /** Logs in to a PostgreSQL server, and compares the role that it reports with the check's. */
-final class PostgresProber implements Prober {
-
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-
-    private final Probe probe;
-    private final int outputMaximum;
-    private final Timers timers;
-    private final Dialer dialer;
-
-    PostgresProber(Probe probe, int outputMaximum, Timers timers, Dialer dialer) {
-        this.probe = probe;
-        this.outputMaximum = outputMaximum;
-        this.timers = timers;
-        this.dialer = dialer;
-    }
+record PostgresProber(Probe check, int outputMaximum, Timers timers, Dialer dialer) implements Prober {
 
     @Override
     public CheckResult probe() {
         try (Deadline deadline =
-                new Deadline(timers, probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT)) {
-            PostgresUrl url = PostgresUrl.parse(probe.postgreSQL());
+                new Deadline(timers, check.effectiveTimeout())) {
+            PostgresUrl url = PostgresUrl.parse(check.postgreSQL());
             CheckResult result = run(url, deadline);
             return new CheckResult(
                     result.status(), Output.truncateHead("PostgreSQL " + url + ": " + result.output(), outputMaximum));
@@ -65,7 +49,7 @@ final class PostgresProber implements Prober {
             }
             return logIn(socket, url);
         }
-        String name = probe.tlsServerName().isEmpty() ? url.address().host() : probe.tlsServerName();
+        String name = check.serverName(url.address());
         try {
             return logIn(dialer.secure(socket, name, mode != SslMode.VERIFY_FULL, deadline), url);
         } catch (SSLException | Refusal failure) {
@@ -87,11 +71,11 @@ final class PostgresProber implements Prober {
 
     private String logIn(Socket socket, PostgresUrl url) throws IOException {
         var wire = new PostgresWire(new BufferedInputStream(socket.getInputStream()), socket.getOutputStream());
-        return new PostgresLogin(wire, url, !probe.role().isEmpty()).run();
+        return new PostgresLogin(wire, url, !check.role().isEmpty()).run();
     }
 
     private CheckResult compareRole(String role) {
-        if (probe.role().isEmpty() || probe.role().equals(role)) {
+        if (check.role().isEmpty() || check.role().equals(role)) {
             return CheckResult.passing(role.isEmpty() ? "Success" : "Success (" + role + ")");
         }
         return CheckResult.critical("wrong role: the server is a " + role);
@@ -99,12 +83,11 @@ final class PostgresProber implements Prober {
 
     private static String describe(IOException failure, String password) {
         return switch (failure) {
-            case SSLException tls -> TlsFailure.describe(tls);
             case EOFException _ -> "the server closed the connection";
             // Only the server's text is masked. A gap in a fixed message would reveal the password.
             case Refusal _
             when !password.isEmpty() -> String.valueOf(failure.getMessage()).replace(password, "hidden");
-            default -> String.valueOf(failure.getMessage());
+            default -> Dialer.describe(failure);
         };
     }
 }

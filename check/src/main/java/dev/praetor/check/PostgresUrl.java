@@ -1,5 +1,6 @@
 package dev.praetor.check;
 
+import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.http.Url;
 import dev.praetor.base.socket.HostPort;
 import java.net.MalformedURLException;
@@ -113,7 +114,6 @@ record PostgresUrl(HostPort address, String user, String password, String databa
     /** Only the host and port. */
     @Override
     public String toString() {
-        String host = address.host();
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.port();
+        return GoHostPort.join(address.host(), address.port());
     }
 }

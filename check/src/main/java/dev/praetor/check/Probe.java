@@ -1,5 +1,6 @@
 package dev.praetor.check;
 
+import dev.praetor.base.socket.HostPort;
 import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.Alias;
 import dev.praetor.model.wire.GoStruct;
@@ -74,6 +75,16 @@ public record Probe(
     /** Whether a command is set, for a script or Docker check. */
     public boolean hasScript() {
         return scriptArgs != null && !scriptArgs.isEmpty();
+    }
+
+    /** Returns the timeout per run: 30 seconds for a command and 10 for the other types, unless one is set. */
+    Duration effectiveTimeout() {
+        return timeout.isPositive() ? timeout : Duration.ofSeconds(CheckKind.running(this).runsCommand() ? 30 : 10);
+    }
+
+    /** Returns the name to send with SNI and to verify. */
+    String serverName(HostPort target) {
+        return tlsServerName.isEmpty() ? target.host() : tlsServerName;
     }
 
     /** Omits the settings, because URLs, headers and bodies may hold secrets. */

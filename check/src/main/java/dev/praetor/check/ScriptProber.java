@@ -15,8 +15,6 @@ import org.slf4j.event.Level;
  */
 public final class ScriptProber implements Prober {
 
-    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
-
     private final List<String> command;
     private final Duration timeout;
     private final int outputMaximum;
@@ -25,7 +23,7 @@ public final class ScriptProber implements Prober {
     public ScriptProber(Probe probe, int outputMaximum, CheckLog log) {
         List<String> args = probe.scriptArgs();
         this.command = args == null ? List.of() : List.copyOf(args);
-        this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
+        this.timeout = probe.effectiveTimeout();
         this.outputMaximum = outputMaximum;
         this.log = log;
     }
@@ -36,7 +34,7 @@ public final class ScriptProber implements Prober {
         ProcessStreams streams = new ProcessStreams.Piped(new byte[0], output);
         try (ChildProcess process = ChildProcess.start(command, Map.of(), streams)) {
             if (!process.awaitExit(timeout)) {
-                return timedOut(process, output);
+                return kill(process, output);
             }
             log.write(Level.TRACE, "Check output", "output", output.text());
             return toResult(process.await(), output.text());
@@ -56,12 +54,15 @@ public final class ScriptProber implements Prober {
         };
     }
 
-    private CheckResult timedOut(ChildProcess process, ProgramOutput captured) throws InterruptedException {
+    private CheckResult kill(ChildProcess process, ProgramOutput captured) throws InterruptedException {
         process.kill();
         // A process stuck in the kernel survives SIGKILL, so wait only briefly and use the output so far.
         process.awaitExit(Duration.ofSeconds(1));
         log.write(Level.WARN, "Timed out running check", "timeout", GoDuration.format(timeout));
-        String output = captured.text();
+        return timedOut(timeout, captured.text());
+    }
+
+    static CheckResult timedOut(Duration timeout, String output) {
         String message = "Timed out (" + GoDuration.format(timeout) + ") running check";
         return CheckResult.critical(output.isEmpty() ? message : message + "\n\n" + output);
     }

@@ -37,8 +37,9 @@ public final class StoredChecks {
     }
 
     /**
-     * A negative timeout turns the lease off. A healthy database fails a role check until its next promotion, so the
-     * default lease must not remove it.
+     * Returns whether a check that stays critical deregisters its instance. A negative {@code
+     * DeregisterCriticalServiceAfter} turns that off. A check with a {@code Role} has no default lease, because a healthy
+     * replica fails a check for {@code primary} until it is promoted.
      */
     public static boolean hasLease(Probe probe) {
         Duration timeout = probe.deregisterCriticalServiceAfter();

@@ -10,13 +10,10 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketTimeoutException;
-import java.time.Duration;
 import org.slf4j.event.Level;
 
 /** Sends a newline. A response or a timeout passes; an unreachable port is critical. */
-public final class UdpProber implements Prober {
-
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+record UdpProber(Probe check, Timers timers, Dialer dialer, CheckLog log) implements Prober {
 
     /**
      * Consul sends an empty datagram, but the JDK does not send those on a connected socket, and an unconnected socket
@@ -24,28 +21,14 @@ public final class UdpProber implements Prober {
      */
     private static final byte[] PAYLOAD = {'\n'};
 
-    private final Probe probe;
-    private final Timers timers;
-    private final Dialer dialer;
-    private final Duration timeout;
-    private final CheckLog log;
-
-    public UdpProber(Probe probe, Timers timers, Dialer dialer, CheckLog log) {
-        this.probe = probe;
-        this.timers = timers;
-        this.dialer = dialer;
-        this.log = log;
-        this.timeout = probe.timeout().isPositive() ? probe.timeout() : DEFAULT_TIMEOUT;
-    }
-
     @Override
     public CheckResult probe() {
-        try (Deadline deadline = new Deadline(timers, timeout);
+        try (Deadline deadline = new Deadline(timers, check.effectiveTimeout());
                 DatagramSocket socket = new DatagramSocket()) {
             InetSocketAddress target =
-                    dialer.resolve(HostPort.parse(probe.udp()), deadline).getFirst();
+                    dialer.resolve(HostPort.parse(check.udp()), deadline).getFirst();
             socket.connect(target);
-            socket.setSoTimeout(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
+            socket.setSoTimeout(Math.clamp(check.effectiveTimeout().toMillis(), 1, Integer.MAX_VALUE));
             socket.send(new DatagramPacket(PAYLOAD, PAYLOAD.length));
             return listen(socket, target);
         } catch (IOException cause) {
@@ -67,8 +50,8 @@ public final class UdpProber implements Prober {
                     "read",
                     "read udp " + GoAddress.text(local) + "->" + GoAddress.text(target) + ": read: connection refused");
         } catch (SocketTimeoutException cause) {
-            return CheckResult.passing("UDP connect " + probe.udp() + ": Success");
+            // Many UDP services never respond, so only an unreachable port is a failure.
         }
-        return CheckResult.passing("UDP connect " + probe.udp() + ": Success");
+        return CheckResult.passing("UDP connect " + check.udp() + ": Success");
     }
 }
