@@ -1,5 +1,6 @@
 package dev.praetor.server.agentless;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
@@ -52,11 +53,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives heartbeats and probe results on the leader, writes changes to the catalog, and ends TTLs and leases. It finds
- * cluster-owned checks in the state; others are added with {@link #track}. Each term starts every TTL and lease in full.
- * No timer runs while there are no checks. {@link TrackedCheck} explains when a lease runs.
+ * Does on the leader what an agent does for its own checks: it receives heartbeats and probe results, writes status
+ * changes to the catalog, and expires TTLs and leases. A <i>lease</i> is the time that a check may keep failing before
+ * its instance is deregistered; {@link TrackedCheck} explains when it runs.
  *
- * <p>Thread-safe. This object's lock guards the state, and is never held while proposing or completing a reply.
+ * <p>Heartbeats are too frequent for the Raft log, so TTLs and leases exist only in this object's memory. A new leader
+ * starts each of them in full, which is why an election or an outage expires nothing. Cluster-owned checks are found in
+ * the state, and the checks of external nodes are added with {@link #track}. No timer runs while there are no checks.
+ *
+ * <p>Thread-safe. The lock is never held while proposing or completing a reply.
  */
 public final class CheckTracker implements LeaderTask {
 
@@ -70,31 +75,45 @@ public final class CheckTracker implements LeaderTask {
 
     private final Consensus consensus;
     private final Supplier<AgentlessSettings> settings;
+    @GuardedBy("this")
     private final RunningTime time;
     private final Timers timers;
     private final Executor executor;
+    @GuardedBy("this")
     private final Map<CheckKey, TrackedCheck> checks = new HashMap<>();
     private final HeapPool memory = HeapPool.of(HeapShare.STATE);
+    @GuardedBy("this")
     private final OutputMemory outputs = new OutputMemory();
 
     /** New checks of registrations in flight, which already count toward the limit. */
+    @GuardedBy("this")
     private final Set<CheckKey> reserved = new HashSet<>();
 
     /** Replaced when the task stops, which marks the batches in flight as outdated. */
+    @GuardedBy("this")
     private WriteQueue writes = new WriteQueue();
 
+    @GuardedBy("this")
     private boolean leading;
+    @GuardedBy("this")
     private long term;
 
     /** Whether the feature is in use. Until then, restored checks stay as they are. */
+    @GuardedBy("this")
     private boolean owning;
 
     private volatile Consumer<String> leaseResetListener = _ -> {};
+    @GuardedBy("this")
     private boolean acceptingHeartbeats;
+    @GuardedBy("this")
     private boolean suspended;
+    @GuardedBy("this")
     private boolean sweepScheduled;
+    @GuardedBy("this")
     private boolean flushScheduled;
+    @GuardedBy("this")
     private boolean failing;
+    @GuardedBy("this")
     private long expired;
 
     public CheckTracker(
@@ -114,6 +133,7 @@ public final class CheckTracker implements LeaderTask {
         load(consensus.snapshot());
     }
 
+    @GuardedBy("this")
     private void load(StateSnapshot state) {
         owning = CheckDefinitions.areActive(state);
         if (!owning) {
@@ -153,6 +173,7 @@ public final class CheckTracker implements LeaderTask {
         }
     }
 
+    @GuardedBy("this")
     private @Nullable TrackedCheck define(StateSnapshot state, String id) {
         StoredDefinition stored = CheckDefinitions.get(state, id);
         CheckType type = stored == null ? null : StoredChecks.decode(stored.json());
@@ -164,6 +185,7 @@ public final class CheckTracker implements LeaderTask {
         return put(row, TrackedCheck.Rules.of(stored.version(), type.probe()));
     }
 
+    @GuardedBy("this")
     private TrackedCheck put(HealthCheck row, TrackedCheck.Rules rules) {
         long now = time.now();
         CheckKey key = CheckKey.of(row);
@@ -174,6 +196,7 @@ public final class CheckTracker implements LeaderTask {
         return check;
     }
 
+    @GuardedBy("this")
     private void refresh(StateSnapshot state, String node, String id) {
         TrackedCheck check = find(node, id);
         HealthCheck row = check == null ? null : CatalogReads.check(state, node, id);
@@ -184,6 +207,7 @@ public final class CheckTracker implements LeaderTask {
         }
     }
 
+    @GuardedBy("this")
     private @Nullable TrackedCheck find(String node, String id) {
         return checks.get(new CheckKey(node, id));
     }
@@ -211,6 +235,7 @@ public final class CheckTracker implements LeaderTask {
         }
     }
 
+    @GuardedBy("this")
     private int room() {
         return settings.get().maxChecks() - checks.size() - reserved.size();
     }
@@ -221,7 +246,7 @@ public final class CheckTracker implements LeaderTask {
     }
 
     /**
-     * Reserves room for the checks of a registration. Those that exist start their TTLs again, and their leases stop.
+     * Reserves room for the checks of a registration. Existing checks restart their TTLs and stop their leases.
      *
      * @param removed how many checks the registration removes
      * @return releases the reservation; run it when the registration has succeeded or failed
@@ -311,7 +336,7 @@ public final class CheckTracker implements LeaderTask {
         return committed;
     }
 
-    /** Returns the last reported status, which differs from the row's during a hold. Empty if it is unknown. */
+    /** Returns the last reported status, which flap damping may hide from the row. Empty if it is unknown. */
     public synchronized String status(String node, String id) {
         TrackedCheck check = find(node, id);
         return check == null ? "" : check.status();
@@ -341,6 +366,7 @@ public final class CheckTracker implements LeaderTask {
     }
 
     /** Requests can arrive between an election and the start of this task. */
+    @GuardedBy("this")
     private void requireLeading() {
         if (!leading) {
             throw notLeading();
@@ -352,9 +378,10 @@ public final class CheckTracker implements LeaderTask {
     }
 
     /**
-     * Returns the settings. If they have turned the agent API on, it first restarts the TTLs that nobody could renew. The
-     * end of a suspension restarts every lease.
+     * Returns the settings, after applying any change to the checks. Turning the agent API on restarts every TTL, because
+     * clients could not send heartbeats while it was off. The end of a suspension restarts every TTL and lease.
      */
+    @GuardedBy("this")
     private AgentlessSettings leaseSettings() {
         AgentlessSettings current = settings.get();
         if (current.agentApi() && !acceptingHeartbeats) {
@@ -368,6 +395,7 @@ public final class CheckTracker implements LeaderTask {
         return current;
     }
 
+    @GuardedBy("this")
     private void scheduleSweep() {
         memory.set((long) BYTES_PER_CHECK * checks.size());
         if (!sweepScheduled && !checks.isEmpty()) {
@@ -389,11 +417,13 @@ public final class CheckTracker implements LeaderTask {
         scheduleSweep();
     }
 
+    @GuardedBy("this")
     private void write(TrackedCheck check, Author author) {
         writes.add(check, author);
         scheduleFlush();
     }
 
+    @GuardedBy("this")
     private void scheduleFlush() {
         if (!flushScheduled) {
             flushScheduled = true;

@@ -22,9 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts the feature to use when a restore has brought cluster-owned registrations, and removes the definitions of checks
- * that were deleted while nobody maintained them. Retries until every server supports the feature. Owned by the leader's
- * executor.
+ * Resumes cluster-owned checks after a restore. Owned by the leader's executor.
+ *
+ * <p>A snapshot can bring definitions into a cluster that has never used the feature. This task then proposes a gated
+ * command, which records the first use, and retries until every server supports it. The same command removes the
+ * definitions of checks that were deleted by Consul or an earlier release, which do not know about definitions.
  */
 public final class RestoredDefinitions implements LeaderTask {
 

@@ -1,5 +1,6 @@
 package dev.praetor.server.flap;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.state.catalog.CheckKey;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  */
 final class CheckQueue {
     private final Executor executor;
+    @GuardedBy("this")
     private final Map<CheckKey, CompletableFuture<Boolean>> lastWrites = new HashMap<>();
 
     /** @param executor starts the writes that had to wait */

@@ -34,10 +34,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces {@link ServicePolicy#FLAP_WINDOW} on every command that the leader proposes. The log holds ordinary commands,
- * and a hold's timer exists only in the leader's memory. Agents do not repeat a report that was accepted, so the damper
- * itself writes the latest one when a hold ends. An election or a restore ends all holds, and the reports then come from
- * {@link HeldReports}. Thread-safe.
+ * Enforces {@link ServicePolicy#FLAP_WINDOW} on every command that the leader proposes. Thread-safe.
+ *
+ * <p>A <i>report</i> is a write of a check's status and output. When a check turns critical for the third time within
+ * the window, a <i>hold</i> begins: the damper rewrites each report to critical before it reaches the log, so the log
+ * holds only ordinary commands. The hold ends once the check has not been reported critical for a whole window.
+ *
+ * <p>Agents do not repeat a report that was accepted, so the damper itself writes the latest one when a hold ends. A
+ * hold's timer exists only in the leader's memory. An election or a restore therefore ends all holds, and the latest
+ * reports then come from {@link HeldReports}.
  */
 public final class FlapDamper extends ForwardingConsensus {
     private static final Duration SWEEP_INTERVAL = Duration.ofMillis(500);
@@ -74,7 +79,7 @@ public final class FlapDamper extends ForwardingConsensus {
         return table.countHeld();
     }
 
-    /** Returns the task that ends the holds which a new leader or a restore inherits. */
+    /** Returns the task that ends the holds left by an earlier leader or a restored snapshot. */
     public LeaderTask leaderTask() {
         return new LeaderTask() {
             @Override

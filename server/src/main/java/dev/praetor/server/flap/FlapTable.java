@@ -1,5 +1,6 @@
 package dev.praetor.server.flap;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.wire.Unsigned;
@@ -11,7 +12,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The checks that failed recently, with the reports that their holds hide. Thread-safe; writers hold this object's lock. */
+/**
+ * The checks that failed recently, and the latest report of each held check. An entry is <i>void</i>, and {@link #get}
+ * ignores it, once its {@link Lifetime} is over. Thread-safe; reads take no lock.
+ */
 final class FlapTable {
     /** The characters that are kept of a shortened status or output. */
     static final int SHORT_TEXT = 256;
@@ -20,9 +24,10 @@ final class FlapTable {
 
     private final Map<CheckKey, Entry> entries = new ConcurrentHashMap<>();
     private final long maxReportBytes;
+    @GuardedBy("this")
     private long reportBytes;
 
-    /** An entry is void after an election, a restore or the check's deregistration, each of which changes this. */
+    /** Ends with an election, a restore or the check's deregistration, each of which changes one value. */
     record Lifetime(
             long term,
             @Unsigned long restoreIndex,

@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated copy of the reports that holds hide. Pure.
+ * The replicated copy of each held check's latest report. Pure.
  *
  * <p>A held check's row says critical, but its writer was told that the report succeeded and may never repeat it. The
  * next leader must therefore be able to find the reported status. It is the system metadata entry

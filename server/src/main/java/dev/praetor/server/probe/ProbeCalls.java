@@ -21,7 +21,12 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Both ends of the {@link ProbeMethods}, and their authentication. The leader calls itself directly. Thread-safe. */
+/**
+ * Both ends of the {@link ProbeMethods}, and their authentication. The leader calls itself directly. Thread-safe.
+ *
+ * <p>Only the leader may make a server send probes. It opens a session with a random secret, and the server calls the
+ * leader that it knows from Raft to confirm that secret. Every later sync must carry it.
+ */
 final class ProbeCalls {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -27,9 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assigns each check to one healthy server, and passes results to the tracker. A failure needs a second opinion from
- * another server, which takes the check over if its result is better. Warnings count as failures, because {@code
- * FailuresBeforeWarning} turns failed probes into them. Lives for one term; owned by the leader's executor.
+ * Assigns each check to one healthy server, its <i>owner</i>, and passes the results to the tracker. Lives for one term;
+ * owned by the leader's executor.
+ *
+ * <p>A failed probe may only mean that the owner cannot reach the target. The coordinator therefore holds the failure
+ * back and has another server probe once, for a <i>second opinion</i>. If that result is better, the other server
+ * becomes the owner. Otherwise, or if all other servers are lost, the failure is accepted. Warnings count as failures,
+ * because {@code FailuresBeforeWarning} turns failed probes into warnings.
+ *
+ * <p>Owners are chosen by rendezvous hashing, so a new leader makes the same choice, and the loss of a server moves
+ * only that server's checks.
  */
 final class ProbeCoordinator implements WorkerLink.Listener {
 
@@ -79,7 +86,9 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         @Nullable
         Order secondOpinion;
 
+        /** The number of second opinions so far, and the time of the last. */
         int opinions;
+
         long opinionNanos;
 
         Assignment(CheckKey key, String definition, long version, String status) {
@@ -269,7 +278,10 @@ final class ProbeCoordinator implements WorkerLink.Listener {
         };
     }
 
-    /** A failing check also gets second opinions, or it would never recover on a server that is cut off from it. */
+    /**
+     * A check that is already failing still gets second opinions from time to time. Otherwise it would never recover
+     * while its owner is cut off from the target.
+     */
     private void onFailure(Assignment check, CheckResult failure) {
         setFailure(check, failure);
         boolean recentOpinion = check.opinions > 0

@@ -1,5 +1,6 @@
 package dev.praetor.server.probe;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.time.Clock;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the checks that the leader has assigned to this server, with the leader's settings. It reads no replicated
- * state, and drops all checks when the leader stops syncing. Guarded by this object's lock.
+ * state, and drops all checks when the leader stops syncing. Thread-safe.
  */
 final class ProbeWorker {
 
@@ -42,18 +43,29 @@ final class ProbeWorker {
 
     private final Clock clock;
     private final Timers timers;
+    @GuardedBy("this")
     private final ProbeLanes<ProbeJob> lanes;
+    @GuardedBy("this")
     private final Map<Long, ProbeJob> jobs = new HashMap<>();
+    @GuardedBy("this")
     private final LargeProbes<ProbeJob> turns;
+    @GuardedBy("this")
     private final UnsentReports unsent = new UnsentReports(HeapShare.CHECK_OUTPUTS.bytes());
     private final HeapPool memory = HeapPool.of(HeapShare.STATE);
 
+    @GuardedBy("this")
     private ProbeRunner runner;
+    @GuardedBy("this")
     private @Nullable ProbeSession session;
+    @GuardedBy("this")
     private Timers.Timeout expiry = () -> {};
+    @GuardedBy("this")
     private CheckCidrs allowed = new CheckCidrs(List.of());
+    @GuardedBy("this")
     private Duration updateInterval = Duration.ZERO;
+    @GuardedBy("this")
     private int outputMaxSize;
+    @GuardedBy("this")
     private long nextStartNanos;
 
     ProbeWorker(Clock clock, Timers timers) {
@@ -102,10 +114,11 @@ final class ProbeWorker {
         return unsent.take();
     }
 
+    @GuardedBy("this")
     private void start(ProbeOrder order) {
         CheckType definition = StoredChecks.decode(order.definition());
         if (definition == null) {
-            // The second opinion moves the check to a server that can.
+            // The failure leads to a second opinion, which moves the check to a server that can read it.
             unsent.put(new ProbeReport(
                     order.id(), HealthCheck.CRITICAL, "The server cannot read the check's definition", true));
             return;
@@ -119,6 +132,7 @@ final class ProbeWorker {
         }
     }
 
+    @GuardedBy("this")
     private Duration firstDelay(ProbeJob job) {
         long now = clock.nanoTime();
         // Capped, because checks that have since been stopped must not delay new ones.
@@ -132,6 +146,7 @@ final class ProbeWorker {
         return delay.plusNanos(half - Math.floorMod(clock.nanoTime() + delay.toNanos() + half, RESOLUTION_NANOS));
     }
 
+    @GuardedBy("this")
     private void stop(long id) {
         unsent.remove(id);
         ProbeJob job = jobs.remove(id);
@@ -152,6 +167,7 @@ final class ProbeWorker {
         }
     }
 
+    @GuardedBy("this")
     private Runnable probe(ProbeJob job) {
         CheckType check = job.check();
         int maximum = Output.maximum(check.probe().outputMaxSize(), outputMaxSize);

@@ -1,5 +1,6 @@
 package dev.praetor.agent.acl;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.Key;
@@ -23,6 +24,7 @@ public final class AgentTokens {
 
     private final @Nullable Path dataDirectory;
     private volatile Map<AgentToken, StoredToken> tokensByKind = Map.of();
+    @GuardedBy("this")
     private @Nullable TokenFile file;
     private volatile String enrolled = "";
     private volatile boolean enrolledForDns;
@@ -155,6 +157,7 @@ public final class AgentTokens {
         enrolledForDns = enabled;
     }
 
+    @GuardedBy("this")
     private void persist(Map<AgentToken, StoredToken> updated) throws IOException {
         TokenFile target = file;
         if (target == null) {

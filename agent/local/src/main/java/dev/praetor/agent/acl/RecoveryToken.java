@@ -1,5 +1,6 @@
 package dev.praetor.agent.acl;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.RuleSet;
 import dev.praetor.model.acl.rule.RulesException;
@@ -20,6 +21,7 @@ public final class RecoveryToken {
     private final String nodeName;
 
     /** Created on first use, to avoid parsing rules at startup. */
+    @GuardedBy("this")
     private @Nullable Permissions cachedPermissions;
 
     public RecoveryToken(AgentTokens tokens, String nodeName) {

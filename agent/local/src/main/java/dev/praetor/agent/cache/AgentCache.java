@@ -1,5 +1,6 @@
 package dev.praetor.agent.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.limit.PacedRouter;
 import dev.praetor.agent.limit.RateLimit;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * oversized request or response is not cached. An entry is discarded when the permissions of its token change
  * ({@link PermissionCheck}).
  *
- * <p>Thread-safe. The entries are guarded by this object's lock, which is not held during callbacks.
+ * <p>Thread-safe. The lock is not held during callbacks.
  */
 public final class AgentCache implements AutoCloseable {
 
@@ -73,9 +74,12 @@ public final class AgentCache implements AutoCloseable {
     private final long maximumBytes;
     private final Supplier<RateLimit> fetchLimit;
     private final CacheObserver observer;
+    @GuardedBy("this")
     private final BoundedCache<Key, Slot<?>> entries;
 
+    @GuardedBy("this")
     private Timers.@Nullable Timeout sweep;
+    @GuardedBy("this")
     private boolean closed;
 
     private record Key(String method, @Nullable Object request, String token, Object variant) {
@@ -227,6 +231,7 @@ public final class AgentCache implements AutoCloseable {
         return slot;
     }
 
+    @GuardedBy("this")
     private void remove(Slot<?> slot) {
         if (slot.present) {
             entries.remove(slot.key);
@@ -235,6 +240,7 @@ public final class AgentCache implements AutoCloseable {
     }
 
     /** Adds or resizes a slot, evicting idle entries to make room. Returns whether it fits. */
+    @GuardedBy("this")
     private boolean store(Slot<?> slot, long size, List<Entry<?>> evicted) {
         boolean fits = entries.putIfRoom(slot.key, slot, size, oldest -> evictIfIdle(oldest, evicted));
         if (fits) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
@@ -31,7 +32,9 @@ final class PermissionCheck {
     private final Timers timers;
     private final Runnable changed;
 
+    @GuardedBy("this")
     private @Nullable Authorizer known;
+    @GuardedBy("this")
     private boolean checked;
     private volatile long nextCheckNanos;
 

@@ -1,5 +1,6 @@
 package dev.praetor.agent.cache;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -14,8 +15,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response kept fresh by background blocking queries, from the first read until the entry is closed. State is guarded
- * by this object's lock, which is not held during callbacks.
+ * A response kept fresh by background blocking queries, from the first read until the entry is closed. Thread-safe;
+ * the lock is not held during callbacks.
  */
 final class RefreshedEntry<Q, R> implements Entry<R> {
 
@@ -25,15 +26,21 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     private final RandomGenerator random;
     private final Owner owner;
 
+    @GuardedBy("this")
     private final List<Waiter<R>> waiters = new ArrayList<>();
+    @GuardedBy("this")
     private @Nullable RpcResponse<R> latest;
+    @GuardedBy("this")
     private long index;
     /** The time of the first failure since the latest response; {@code null} while refreshes succeed. */
+    @GuardedBy("this")
     private @Nullable Long firstFailureNanos;
 
     /** {@code null} before the first reader and after the entry is closed. */
+    @GuardedBy("this")
     private @Nullable Refresh refresh;
 
+    @GuardedBy("this")
     private boolean closed;
 
     /** Creates an entry that sends no request before its first reader arrives. */
@@ -98,6 +105,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
         return waiter.reply;
     }
 
+    @GuardedBy("this")
     private long ageSeconds() {
         return firstFailureNanos == null
                 ? 0
@@ -178,6 +186,7 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
         waiting.forEach(waiter -> waiter.reply.fail(cause));
     }
 
+    @GuardedBy("this")
     private List<Waiter<R>> drainWaiters() {
         List<Waiter<R>> all = List.copyOf(waiters);
         all.forEach(Waiter::cancelDeadline);

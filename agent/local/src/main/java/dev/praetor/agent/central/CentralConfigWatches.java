@@ -1,5 +1,6 @@
 package dev.praetor.agent.central;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.agent.local.CentralStatus;
@@ -40,10 +41,15 @@ public final class CentralConfigWatches implements AutoCloseable {
     private final Timers timers;
     private final RandomGenerator random;
 
+    @GuardedBy("this")
     private final Map<DefaultsQuery, DefaultsWatch> byQuery = new HashMap<>();
+    @GuardedBy("this")
     private final Map<String, DefaultsWatch> byService = new HashMap<>();
+    @GuardedBy("this")
     private final Set<String> pending = new HashSet<>();
+    @GuardedBy("this")
     private final List<PendingReply<Done>> waiting = new ArrayList<>();
+    @GuardedBy("this")
     private boolean closed;
 
     public CentralConfigWatches(
@@ -121,6 +127,7 @@ public final class CentralConfigWatches implements AutoCloseable {
         actions.forEach(Runnable::run);
     }
 
+    @GuardedBy("this")
     private void detach(String id, DefaultsWatch watch, List<Runnable> actions) {
         byService.remove(id);
         watch.services().remove(id);
@@ -130,6 +137,7 @@ public final class CentralConfigWatches implements AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private void attach(String id, DefaultsQuery query, List<Runnable> actions) {
         boolean isNew = !byQuery.containsKey(query);
         DefaultsWatch watch =

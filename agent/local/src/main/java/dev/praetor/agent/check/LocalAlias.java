@@ -1,5 +1,6 @@
 package dev.praetor.agent.check;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.LocalState;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An alias check that mirrors other checks on this node. It is reevaluated when the local state changes, and bursts of
- * changes are coalesced. Thread-safe; the last result is guarded by this object's lock.
+ * changes are coalesced. Thread-safe.
  */
 final class LocalAlias implements RunningCheck {
 
@@ -20,6 +21,7 @@ final class LocalAlias implements RunningCheck {
     private final CheckResultWriter results;
     private final Executor executor;
     private final AtomicBoolean refreshPending = new AtomicBoolean();
+    @GuardedBy("this")
     private @Nullable CheckResult lastResult;
     private volatile boolean stopped;
     private volatile LocalState.@Nullable Subscription subscription;

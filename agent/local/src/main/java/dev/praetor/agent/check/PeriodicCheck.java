@@ -1,5 +1,6 @@
 package dev.praetor.agent.check;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
@@ -14,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a prober periodically: first at a random point in the first interval, then one interval after each run ends
- * (semantics.md 5.1). Each run gets a virtual thread from the executor. State is guarded by this object's lock, which
- * is not held while probing or reporting.
+ * (semantics.md 5.1). Each run gets a virtual thread from the executor. Thread-safe; the lock is
+ * not held while probing or reporting.
  */
 final class PeriodicCheck implements RunningCheck {
 
@@ -29,7 +30,9 @@ final class PeriodicCheck implements RunningCheck {
     private final CheckResultWriter results;
     private final Timers timers;
     private final Executor executor;
+    @GuardedBy("this")
     private Timers.@Nullable Timeout next;
+    @GuardedBy("this")
     private boolean stopped;
 
     /**

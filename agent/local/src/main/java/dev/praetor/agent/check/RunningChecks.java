@@ -1,5 +1,6 @@
 package dev.praetor.agent.check;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.local.CheckRunners;
 import dev.praetor.agent.local.CheckState;
 import dev.praetor.agent.local.LocalCheck;
@@ -13,14 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The checks that this agent runs, by ID. The map is guarded by this object's lock, which is not held while a check
- * starts or stops.
- */
+/** The checks that this agent runs, by ID. Thread-safe; the lock is not held while a check starts or stops. */
 public final class RunningChecks implements CheckRunners, AutoCloseable {
 
     private volatile ScriptPermission scripts;
     private final CheckFactory factory;
+    @GuardedBy("this")
     private final Map<String, RunningCheck> running = new HashMap<>();
 
     public RunningChecks(CheckSettings settings, CheckFactory factory) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.check;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.local.CheckState;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.base.time.Clock;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A check whose status is set by a client, and that turns critical if no update arrives within the TTL (semantics.md
- * 5.4). State is guarded by this object's lock, which is not held while reporting.
+ * 5.4). Thread-safe; the lock is not held while reporting.
  */
 final class TtlCheck implements RunningCheck {
 
@@ -23,11 +24,16 @@ final class TtlCheck implements RunningCheck {
     private final Timers timers;
     private final Clock clock;
     private final Consumer<CheckState> persistence;
-    private Duration firstDeadline;
+    private final Duration firstDeadline;
+    @GuardedBy("this")
     private String lastStatus;
+    @GuardedBy("this")
     private String lastOutput;
+    @GuardedBy("this")
     private boolean expired;
+    @GuardedBy("this")
     private Timers.@Nullable Timeout deadline;
+    @GuardedBy("this")
     private boolean stopped;
 
     /**
@@ -99,6 +105,7 @@ final class TtlCheck implements RunningCheck {
         update(status, output);
     }
 
+    @GuardedBy("this")
     private void arm(Duration delay) {
         if (deadline != null) {
             deadline.cancel();

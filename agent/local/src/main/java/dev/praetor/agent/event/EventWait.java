@@ -1,5 +1,6 @@
 package dev.praetor.agent.event;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A blocking query that waits for a new event or a timeout. Releases its resources when it completes or is canceled.
- * State is guarded by this object's lock.
+ * Thread-safe.
  */
 final class EventWait {
 
@@ -19,7 +20,9 @@ final class EventWait {
     private final Predicate<String> visible;
     private final @Unsigned long clientIndex;
     private final PendingReply<UserEvents.QueryResult> reply = new PendingReply<>(this::release);
+    @GuardedBy("this")
     private Timers.@Nullable Timeout timeout;
+    @GuardedBy("this")
     private boolean ended;
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.agent.follow;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -16,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * index also causes a backoff.
  *
  * <p>Each query is started by a timer, not by the previous completion, so a burst of changes costs one query per tick
- * and ready replies do not recurse. Thread-safe; state is guarded by this object's lock, which is never held during
- * callbacks.
+ * and ready replies do not recurse. Thread-safe; the lock is never held during callbacks.
  */
 public final class BlockingQueryLoop<R> implements AutoCloseable {
 
@@ -49,10 +49,15 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
     private final Timers timers;
     private final RandomGenerator random;
 
+    @GuardedBy("this")
     private long index;
+    @GuardedBy("this")
     private int failures;
+    @GuardedBy("this")
     private boolean closed;
+    @GuardedBy("this")
     private @Nullable Reply<R> running;
+    @GuardedBy("this")
     private Timers.@Nullable Timeout next;
 
     /**

@@ -1,13 +1,16 @@
 package dev.praetor.agent.limit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 
 /** A token bucket, which starts full. The caller supplies the limit and the time, so both can change. Thread-safe. */
 final class TokenBucket {
 
     /** How far the bucket is from full. */
+    @GuardedBy("this")
     private double taken;
 
+    @GuardedBy("this")
     private long updatedAt;
 
     TokenBucket(long nanoTime) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.model.catalog.ExposePath;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ public final class ExposedPorts implements LocalState.Listener {
     private final PortRange range;
 
     /** The service IDs whose checks are exposed, by proxy ID. */
+    @GuardedBy("this")
     private final Map<String, String> exposedByProxy = new HashMap<>();
 
     public ExposedPorts(LocalState state, PortRange range) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +59,9 @@ public final class LocalProxies implements AutoCloseable {
         private final String proxyId;
         private final Consumer<Optional<LocalProxy>> listener;
         private volatile boolean closed;
+        @GuardedBy("this")
         private boolean reported;
+        @GuardedBy("this")
         private Optional<LocalProxy> last = Optional.empty();
 
         Watch(String proxyId, Consumer<Optional<LocalProxy>> listener) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.base.go.GoQuote;
@@ -37,6 +38,7 @@ public final class Registrar {
     private final DefinitionStore store;
     private final CatalogPush push;
     private final SidecarSettings sidecars;
+    @GuardedBy("this")
     private final RegistrationTimes times;
 
     public Registrar(
@@ -125,6 +127,7 @@ public final class Registrar {
         return registrations;
     }
 
+    @GuardedBy("this")
     private void add(Registration registration, boolean replaceExistingChecks, List<StoreChange> changes) {
         LocalService local = registration.service();
         List<LocalCheck> checks = registration.checks();
@@ -206,6 +209,7 @@ public final class Registrar {
         return finish(changes);
     }
 
+    @GuardedBy("this")
     private void removeWithSidecar(String id, List<StoreChange> changes) {
         remove(id, changes);
         LocalService sidecar = state.snapshot().service(Sidecars.id(id));
@@ -214,6 +218,7 @@ public final class Registrar {
         }
     }
 
+    @GuardedBy("this")
     private void remove(String serviceId, List<StoreChange> changes) {
         List<String> checks = state.snapshot().checksOf(serviceId).stream()
                 .map(LocalCheck::id)
@@ -314,6 +319,7 @@ public final class Registrar {
     }
 
     @SuppressWarnings("ReferenceEquality") // a service that did not change stays the same object
+    @GuardedBy("this")
     private void recordTimes(LocalSnapshot before, LocalSnapshot next) {
         before.services().keySet().stream()
                 .filter(id -> next.service(id) == null)

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers which API caller last changed each local service and check, so that the catalog write, and with it the
- * history record, is made in that caller's name. Thread-safe; this object's lock guards its state.
+ * history record, is made in that caller's name. Thread-safe.
  */
 public final class Requesters {
 
@@ -27,7 +28,9 @@ public final class Requesters {
     }
 
     private final ScopedValue<Requester> current = ScopedValue.newInstance();
+    @GuardedBy("this")
     private final SequencedMap<String, Requester> services = new LinkedHashMap<>();
+    @GuardedBy("this")
     private final SequencedMap<String, Requester> checks = new LinkedHashMap<>();
 
     /** Attributes the changes that an action makes on this thread to a requester. */

@@ -1,5 +1,6 @@
 package dev.praetor.agent.sync;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.local.CatalogPush;
@@ -21,7 +22,6 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.Router;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * writes are retried in the next round, within half a minute. {@link #push} completes at the end of the first round
  * that starts after it, whether or not that round succeeds.
  *
- * <p>State is guarded by this object's lock, which is never held during RPCs or callbacks.
+ * <p>Thread-safe. The lock is never held during RPCs or callbacks.
  */
 public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
@@ -47,36 +47,39 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     private static final String TASK = "anti_entropy";
 
-    private final SyncSettings settings;
     private final LocalState local;
     private final CatalogCalls catalog;
     private final DefinitionStore store;
-    private final Timers timers;
     private final Executor executor;
-    private final RandomGenerator random;
-    private final IntSupplier clusterSize;
+    private final SyncSchedule schedule;
     private final SyncJournal journal;
     private final CatalogWriter writer;
 
+    @GuardedBy("this")
     private final Backlog backlog = new Backlog();
+    @GuardedBy("this")
     private final TagOverrides tags = new TagOverrides();
+    @GuardedBy("this")
     private final DeferredOutputs outputs;
+    @GuardedBy("this")
     private @Nullable RemoteView remote;
+    @GuardedBy("this")
     private boolean started;
+    @GuardedBy("this")
     private boolean stopped;
     /** Whether a round is running. */
+    @GuardedBy("this")
     private boolean roundRunning;
     /** Whether another round must follow. */
+    @GuardedBy("this")
     private boolean rerun;
-    /** Whether the last round failed with the currently known servers. */
-    private boolean failed;
     /** Whether the next read must go to the leader, because something was just removed there. */
+    @GuardedBy("this")
     private boolean leaderReadNeeded;
 
-    private Timers.@Nullable Timeout nextFullSync;
-    private Timers.@Nullable Timeout retry;
-    private Timers.@Nullable Timeout serverFound;
+    @GuardedBy("this")
     private LocalState.@Nullable Subscription subscription;
+    @GuardedBy("this")
     private @Nullable RemovedServices removed;
 
     /**
@@ -101,16 +104,13 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             Executor executor,
             RandomGenerator random,
             IntSupplier clusterSize) {
-        this.settings = settings;
         this.local = local;
         this.catalog = new CatalogCalls(node, router, tokens, clock);
         this.journal = new SyncJournal(node.id(), observer);
         this.writer = new CatalogWriter(catalog, journal, local.requesters());
         this.store = store;
-        this.timers = timers;
         this.executor = executor;
-        this.random = random;
-        this.clusterSize = clusterSize;
+        this.schedule = new SyncSchedule(settings, timers, random, clusterSize, this::requestFullSync);
         this.outputs = new DeferredOutputs(settings, timers, random, this::outputDue);
     }
 
@@ -162,24 +162,14 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     /** Schedules a full sync because a server became available or a new leader was elected. Thread-safe. */
-    public synchronized void serverFound() {
-        if (serverFound == null && !stopped) {
-            serverFound = timers.schedule(SyncPace.serverUpDelay(clusterSize.getAsInt(), random), this::queryNewServer);
-        }
+    public void serverFound() {
+        schedule.serverFound();
     }
 
     /** Immediately queries the leader for this node's removed services. Thread-safe. */
     public void onRemovalGossip() {
         synchronized (this) {
             leaderReadNeeded = true;
-        }
-        requestFullSync();
-    }
-
-    private void queryNewServer() {
-        synchronized (this) {
-            serverFound = null;
-            failed = false;
         }
         requestFullSync();
     }
@@ -236,7 +226,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         synchronized (this) {
             backlog.requestFullSync();
         }
-        scheduleRetry();
+        schedule.roundFailed();
         endRound(round);
     }
 
@@ -274,7 +264,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                 if (!takeovers.isEmpty()) {
                     local.update(snapshot -> TagOverrides.apply(takeovers, snapshot));
                 }
-                scheduleFullSync();
+                schedule.catalogRead();
                 compare(round);
             }
             case Outcome.Failure<CatalogCalls.ReadResult>(Throwable cause) -> {
@@ -354,7 +344,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                     synchronized (this) {
                         backlog.add(plan.affected());
                     }
-                    scheduleRetry();
+                    schedule.roundFailed();
                     endRound(round);
                 })
                 .run();
@@ -365,7 +355,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         if (stage < plan.stages().size()) {
             return stopped;
         }
-        failed = false;
+        schedule.roundSucceeded();
         return true;
     }
 
@@ -446,29 +436,6 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         wake();
     }
 
-    private synchronized void scheduleFullSync() {
-        if (nextFullSync != null) {
-            nextFullSync.cancel();
-        }
-        if (!stopped) {
-            Duration delay = SyncPace.fullSyncDelay(settings, clusterSize.getAsInt(), random);
-            nextFullSync = timers.schedule(delay, this::requestFullSync);
-        }
-    }
-
-    private synchronized void scheduleRetry() {
-        if (retry != null) {
-            retry.cancel();
-        }
-        if (!stopped) {
-            Duration delay = failed
-                    ? SyncPace.retryDelay(settings, random)
-                    : SyncPace.firstRetryDelay(clusterSize.getAsInt(), random);
-            retry = timers.schedule(delay, this::requestFullSync);
-            failed = true;
-        }
-    }
-
     private synchronized boolean isStopped() {
         return stopped;
     }
@@ -484,11 +451,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             stopped = true;
             released = backlog.take().waiting();
             outputs.cancel();
-            for (Timers.Timeout timeout : new Timers.Timeout[] {nextFullSync, retry, serverFound}) {
-                if (timeout != null) {
-                    timeout.cancel();
-                }
-            }
+            schedule.close();
             if (subscription != null) {
                 subscription.close();
             }

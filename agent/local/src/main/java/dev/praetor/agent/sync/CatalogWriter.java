@@ -1,5 +1,6 @@
 package dev.praetor.agent.sync;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.AclDenial;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
@@ -16,8 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes sync steps to the catalog, and keeps the catalog accurate when ACLs deny a write. Thread-safe; this object's
- * lock guards its state.
+ * Writes sync steps to the catalog, and keeps the catalog accurate when ACLs deny a write. Thread-safe.
  *
  * <ul>
  *   <li>The token that registered a check may be deleted or narrowed later. A status change of such a check is then
@@ -40,9 +40,11 @@ final class CatalogWriter {
      * The actual catalog contents. The view that {@link AntiEntropy} plans with also counts denied writes, so that they
      * are not repeated.
      */
+    @GuardedBy("this")
     private RemoteView stored = new RemoteView(false, null, null);
 
     /** The tokens that were denied since the catalog was last read, by check ID. */
+    @GuardedBy("this")
     private final Map<String, String> deniedTokens = new HashMap<>();
 
     CatalogWriter(CatalogCalls catalog, SyncJournal journal, Requesters requesters) {

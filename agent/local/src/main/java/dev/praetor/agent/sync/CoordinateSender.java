@@ -1,5 +1,6 @@
 package dev.praetor.agent.sync;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.AclDenial;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.base.reply.Outcome;
@@ -20,10 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sends this node's network coordinate to the servers every 15 to 30 s (semantics.md 7.2). State is guarded by this
- * object's lock.
- */
+/** Sends this node's network coordinate to the servers every 15 to 30 s (semantics.md 7.2). Thread-safe. */
 public final class CoordinateSender implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -35,7 +33,9 @@ public final class CoordinateSender implements AutoCloseable {
     private final Supplier<String> agentToken;
     private final Timers timers;
     private final RandomGenerator random;
+    @GuardedBy("this")
     private Timers.@Nullable Timeout next;
+    @GuardedBy("this")
     private boolean closed;
 
     /**

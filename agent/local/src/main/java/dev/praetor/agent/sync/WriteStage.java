@@ -1,26 +1,30 @@
 package dev.praetor.agent.sync;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the writes of one {@link SyncPlan} stage, up to 16 at a time, and reports completion. State is guarded by this
- * object's lock.
- */
+/** Runs the writes of one {@link SyncPlan} stage, up to 16 at a time, and reports completion. Thread-safe. */
 final class WriteStage {
 
     private static final int MAX_CONCURRENT_WRITES = 16;
 
+    @GuardedBy("this")
     private final Queue<SyncStep> pending;
     private final Writer writer;
     private final CompletionListener end;
+    @GuardedBy("this")
     private int inFlight;
+    @GuardedBy("this")
     private boolean running;
+    @GuardedBy("this")
     private boolean runAgain;
+    @GuardedBy("this")
     private boolean failed;
+    @GuardedBy("this")
     private boolean ended;
 
     /** Called once, when all writes of a stage are done. */
@@ -82,12 +86,14 @@ final class WriteStage {
     }
 
     private void endWhenDone() {
+        boolean anyFailed;
         synchronized (this) {
             if (ended || running || inFlight > 0 || !pending.isEmpty()) {
                 return;
             }
             ended = true;
+            anyFailed = failed;
         }
-        end.ended(failed);
+        end.ended(anyFailed);
     }
 }

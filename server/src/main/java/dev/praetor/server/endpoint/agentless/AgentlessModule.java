@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.agentless;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.agentless.Agentless;
@@ -34,8 +35,10 @@ public final class AgentlessModule implements ServerModule {
     private volatile AgentlessSettings settings = AgentlessSettings.OFF;
     private volatile @Nullable CheckTracker tracker;
 
-    // The inputs of the settings, guarded by this object's lock.
+    // The inputs of the settings.
+    @GuardedBy("this")
     private AgentlessSettings configured = AgentlessSettings.OFF;
+    @GuardedBy("this")
     private boolean apiStated;
     private volatile boolean ownsInstances;
 
@@ -106,10 +109,11 @@ public final class AgentlessModule implements ServerModule {
      *     suspend} the settings
      */
     public void configure(AgentlessSettings changed, boolean stated) {
-        update(() -> {
+        synchronized (this) {
             configured = changed;
             apiStated = stated;
-        });
+        }
+        update();
     }
 
     private void observe(StateReader state) {
@@ -117,13 +121,13 @@ public final class AgentlessModule implements ServerModule {
                 && !AgentlessNode.isTaken(state)
                 && (CheckDefinitions.existIn(state) || CatalogReads.hasServices(state, Agentless.NODE));
         if (owns != ownsInstances) {
-            update(() -> ownsInstances = owns);
+            ownsInstances = owns;
+            update();
         }
     }
 
-    private void update(Runnable change) {
+    private void update() {
         synchronized (this) {
-            change.run();
             AgentlessSettings changed = ownsInstances && !apiStated ? configured.suspend() : configured;
             if (changed.equals(settings)) {
                 return;

@@ -110,7 +110,7 @@ public record ClusterApi(Api api, BooleanSupplier enabled, Executor executor) {
                 .otherwise(cause -> Reply.failed(asAgentError(cause)));
     }
 
-    /** Errors about the request itself read the same on every server. */
+    /** Strips the forwarding prefix from errors about the request, so that every server returns the same message. */
     private static Throwable asAgentError(Throwable cause) {
         ErrorCode code = ErrorCode.of(cause);
         return code.isDenial() || code == ErrorCode.CHECK_WITHOUT_TTL || code == ErrorCode.CONFLICT
