@@ -67,7 +67,9 @@ public final class CheckRules {
         if (probe.postgreSQL().isEmpty()) {
             return probe.role().isEmpty() ? null : "Role can only be set for PostgreSQL checks";
         }
-        if (CheckKind.running(probe) != CheckKind.POSTGRESQL || CheckKind.isAlias(probe) || probe.ttl().isPositive()) {
+        if (CheckKind.running(probe) != CheckKind.POSTGRESQL
+                || CheckKind.isAlias(probe)
+                || probe.ttl().isPositive()) {
             return "PostgreSQL cannot be combined with another check type";
         }
         if (!probe.interval().isPositive()) {

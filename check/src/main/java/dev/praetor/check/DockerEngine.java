@@ -40,7 +40,8 @@ record DockerEngine(DockerHost host, Deadline deadline) {
             JsonText.quote(body, command.get(i));
         }
         String path = "/containers/" + URLEncoder.encode(container, StandardCharsets.UTF_8) + "/exec";
-        CheckHttpResponse response = call("create", container, "POST", path, body.append("]}").toString(), MAX_RESPONSE_BYTES);
+        CheckHttpResponse response =
+                call("create", container, "POST", path, body.append("]}").toString(), MAX_RESPONSE_BYTES);
         return switch (response.code()) {
             case 201 -> field(response, "Id", "create exec response for container " + container);
             case 404 -> throw new IOException("create exec failed for unknown container " + container);
@@ -54,7 +55,13 @@ record DockerEngine(DockerHost host, Deadline deadline) {
 
     /** Runs an exec instance to completion and returns its output. */
     String start(String container, String command, int outputMaximum) throws IOException {
-        CheckHttpResponse response = call("start", container, "POST", "/exec/" + command + "/start", "{\"Detach\":false,\"Tty\":true}", outputMaximum);
+        CheckHttpResponse response = call(
+                "start",
+                container,
+                "POST",
+                "/exec/" + command + "/start",
+                "{\"Detach\":false,\"Tty\":true}",
+                outputMaximum);
         return switch (response.code()) {
             case 200 -> response.output();
             case 404 ->
@@ -94,7 +101,8 @@ record DockerEngine(DockerHost host, Deadline deadline) {
     }
 
     private CheckHttpResponse inspect(String container, String command) throws IOException {
-        CheckHttpResponse response = call("inspect", container, "GET", "/exec/" + command + "/json", "", MAX_RESPONSE_BYTES);
+        CheckHttpResponse response =
+                call("inspect", container, "GET", "/exec/" + command + "/json", "", MAX_RESPONSE_BYTES);
         if (response.code() == 404) {
             throw new IOException("inspect exec failed for container " + container + ": invalid exec id " + command);
         }
@@ -123,7 +131,8 @@ record DockerEngine(DockerHost host, Deadline deadline) {
     }
 
     /** @param step names the step of the exec in errors */
-    private CheckHttpResponse call(String step, String container, String method, String path, String body, int maximum) throws IOException {
+    private CheckHttpResponse call(String step, String container, String method, String path, String body, int maximum)
+            throws IOException {
         Url url = new Url("http", "", host.address().replace("/", "%2F"), path, "");
         WebRequest request = new WebRequest(
                 method, url, host.unix() ? "docker" : host.address(), HEADERS, body.getBytes(StandardCharsets.UTF_8));
@@ -133,7 +142,9 @@ record DockerEngine(DockerHost host, Deadline deadline) {
                     : new Connector(ProxySettings.NONE, SharedTls.system()).open(url, deadline);
             return CheckHttpResponse.fetch(connection, request, maximum, 0);
         } catch (IOException cause) {
-            throw new IOException(step + " exec failed for container " + container + ": " + request + ": " + cause.getMessage(), cause);
+            throw new IOException(
+                    step + " exec failed for container " + container + ": " + request + ": " + cause.getMessage(),
+                    cause);
         }
     }
 }

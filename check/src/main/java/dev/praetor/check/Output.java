@@ -17,7 +17,9 @@ public final class Output {
 
     /** Returns the output of a TTL check that has expired. */
     public static String expired(String lastOutput) {
-        return lastOutput.isEmpty() ? TTL_EXPIRED : TTL_EXPIRED + " (last output before timeout follows): " + lastOutput;
+        return lastOutput.isEmpty()
+                ? TTL_EXPIRED
+                : TTL_EXPIRED + " (last output before timeout follows): " + lastOutput;
     }
 
     /** Truncates the output of a TTL update, keeping its start and appending the total size. */

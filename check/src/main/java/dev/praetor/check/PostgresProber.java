@@ -16,8 +16,7 @@ record PostgresProber(Probe check, int outputMaximum, Timers timers, Dialer dial
 
     @Override
     public CheckResult probe() {
-        try (Deadline deadline =
-                new Deadline(timers, check.effectiveTimeout())) {
+        try (Deadline deadline = new Deadline(timers, check.effectiveTimeout())) {
             PostgresUrl url = PostgresUrl.parse(check.postgreSQL());
             CheckResult result = run(url, deadline);
             return new CheckResult(

@@ -79,7 +79,9 @@ public record Probe(
 
     /** Returns the timeout per run: 30 seconds for a command and 10 for the other types, unless one is set. */
     Duration effectiveTimeout() {
-        return timeout.isPositive() ? timeout : Duration.ofSeconds(CheckKind.running(this).runsCommand() ? 30 : 10);
+        return timeout.isPositive()
+                ? timeout
+                : Duration.ofSeconds(CheckKind.running(this).runsCommand() ? 30 : 10);
     }
 
     /** Returns the name to send with SNI and to verify. */

@@ -21,9 +21,6 @@ import dev.praetor.model.agentless.CheckHeartbeat;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.Author;
-import dev.praetor.model.request.WriteRequest;
-import dev.praetor.model.txn.TxnRequest;
-import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.leader.LeaderTask;
@@ -34,15 +31,12 @@ import dev.praetor.state.agentless.StoredDefinition;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.CheckKey;
-import dev.praetor.state.command.Command;
-import dev.praetor.state.modules.MessageType;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -75,13 +69,18 @@ public final class CheckTracker implements LeaderTask {
 
     private final Consensus consensus;
     private final Supplier<AgentlessSettings> settings;
+
     @GuardedBy("this")
     private final RunningTime time;
+
     private final Timers timers;
     private final Executor executor;
+
     @GuardedBy("this")
     private final Map<CheckKey, TrackedCheck> checks = new HashMap<>();
+
     private final HeapPool memory = HeapPool.of(HeapShare.STATE);
+
     @GuardedBy("this")
     private final OutputMemory outputs = new OutputMemory();
 
@@ -95,6 +94,7 @@ public final class CheckTracker implements LeaderTask {
 
     @GuardedBy("this")
     private boolean leading;
+
     @GuardedBy("this")
     private long term;
 
@@ -103,16 +103,19 @@ public final class CheckTracker implements LeaderTask {
     private boolean owning;
 
     private volatile Consumer<String> leaseResetListener = _ -> {};
+
     @GuardedBy("this")
-    private boolean acceptingHeartbeats;
-    @GuardedBy("this")
-    private boolean suspended;
+    private AgentlessSettings applied = AgentlessSettings.OFF;
+
     @GuardedBy("this")
     private boolean sweepScheduled;
+
     @GuardedBy("this")
     private boolean flushScheduled;
+
     @GuardedBy("this")
     private boolean failing;
+
     @GuardedBy("this")
     private long expired;
 
@@ -129,7 +132,7 @@ public final class CheckTracker implements LeaderTask {
     public synchronized void start(long newTerm) {
         term = newTerm;
         leading = true;
-        acceptingHeartbeats = settings.get().agentApi();
+        applied = settings.get();
         load(consensus.snapshot());
     }
 
@@ -169,12 +172,13 @@ public final class CheckTracker implements LeaderTask {
             load(state);
         }
         if (!checks.isEmpty()) {
-            changes.forEach(CatalogTables.CHECKS, change -> refresh(state, change.row().node(), change.row().checkId()));
+            changes.forEach(
+                    CatalogTables.CHECKS,
+                    change -> refresh(state, change.row().node(), change.row().checkId()));
         }
     }
 
-    @GuardedBy("this")
-    private @Nullable TrackedCheck define(StateSnapshot state, String id) {
+    private synchronized @Nullable TrackedCheck define(StateSnapshot state, String id) {
         StoredDefinition stored = CheckDefinitions.get(state, id);
         CheckType type = stored == null ? null : StoredChecks.decode(stored.json());
         HealthCheck row = CatalogReads.check(state, Agentless.NODE, id);
@@ -196,8 +200,7 @@ public final class CheckTracker implements LeaderTask {
         return check;
     }
 
-    @GuardedBy("this")
-    private void refresh(StateSnapshot state, String node, String id) {
+    private synchronized void refresh(StateSnapshot state, String node, String id) {
         TrackedCheck check = find(node, id);
         HealthCheck row = check == null ? null : CatalogReads.check(state, node, id);
         if (check == null || row == null) {
@@ -254,36 +257,40 @@ public final class CheckTracker implements LeaderTask {
      */
     public synchronized Runnable admit(List<String> ids, int removed) {
         requireLeading();
-        List<CheckKey> keys = ids.stream()
-                .map(id -> new CheckKey(Agentless.NODE, id))
-                .distinct()
-                .toList();
-        List<CheckKey> added = keys.stream()
-                .filter(key -> !checks.containsKey(key) && !reserved.contains(key))
-                .toList();
+        Set<CheckKey> added = new HashSet<>();
+        Set<TrackedCheck> existing = new LinkedHashSet<>();
+        boolean expiring = false;
+        for (String id : ids) {
+            CheckKey key = new CheckKey(Agentless.NODE, id);
+            TrackedCheck check = checks.get(key);
+            if (check != null) {
+                existing.add(check);
+                expiring |= writes.isExpiring(check);
+            } else if (!reserved.contains(key)) {
+                added.add(key);
+            }
+        }
         if (added.size() - removed > Math.max(0, room())) {
             throw new RpcException(
                     ErrorCode.TOO_MANY_CHECKS,
                     "Too many checks: agentless.max_checks is " + settings.get().maxChecks()
                             + "; deregister unused services or raise the limit");
         }
-        List<TrackedCheck> existing =
-                keys.stream().map(checks::get).filter(Objects::nonNull).toList();
-        if (existing.stream().anyMatch(writes::isExpiring)) {
+        if (expiring) {
             // An unchanged registration could overtake the expiry, and would not make its check-and-set fail.
             throw new TryAgainException("The instance's lease has just expired; register it again");
         }
         reserved.addAll(added);
-        List<TrackedCheck> reset = new ArrayList<>(existing);
-        reset.removeIf(check -> !check.restart(time.now()));
+        long now = time.now();
+        existing.removeIf(check -> !check.restart(now));
         return () -> {
             release(added);
-            reset.forEach(check -> leaseResetListener.accept(check.id));
+            existing.forEach(check -> leaseResetListener.accept(check.id));
         };
     }
 
-    private synchronized void release(List<CheckKey> keys) {
-        keys.forEach(reserved::remove);
+    private synchronized void release(Set<CheckKey> keys) {
+        reserved.removeAll(keys);
     }
 
     /** Records a probe's result, unless the check has been removed or redefined since. */
@@ -384,14 +391,13 @@ public final class CheckTracker implements LeaderTask {
     @GuardedBy("this")
     private AgentlessSettings leaseSettings() {
         AgentlessSettings current = settings.get();
-        if (current.agentApi() && !acceptingHeartbeats) {
-            checks.values().stream().filter(TrackedCheck::hasTtl).forEach(check -> check.restart(time.now()));
+        boolean opened = current.agentApi() && !applied.agentApi();
+        boolean resumed = applied.suspended() && !current.suspended();
+        if (opened || resumed) {
+            long now = time.now();
+            checks.values().stream().filter(check -> resumed || check.hasTtl()).forEach(check -> check.restart(now));
         }
-        if (suspended && !current.suspended()) {
-            checks.values().forEach(check -> check.restart(time.now()));
-        }
-        acceptingHeartbeats = current.agentApi();
-        suspended = current.suspended();
+        applied = current;
         return current;
     }
 
@@ -449,27 +455,18 @@ public final class CheckTracker implements LeaderTask {
             }
             scheduleFlush();
         }
-        TxnRequest request = new TxnRequest("", batch.operations(), new WriteRequest(""));
         consensus
-                .apply(new Command(MessageType.TXN, request).by(batch.author()), batchTerm)
+                .apply(batch.command(), batchTerm)
                 .whenDone(outcome -> executor.execute(() -> proposed(queue, batch, outcome)));
     }
 
     private synchronized void proposed(WriteQueue queue, WriteQueue.Batch batch, Outcome<Submission> outcome) {
         String error = Submission.error(outcome);
-        // A failed check-and-set means that the row has changed. The retry reads it again.
-        boolean conflict = outcome instanceof Outcome.Success<Submission>(Submission.Applied applied)
-                && applied.result() instanceof TxnResponse response
-                && response.errors() != null;
+        boolean conflict = WriteQueue.isConflict(outcome);
         if (error.isEmpty() && !conflict) {
             failing = false;
             expired += batch.expired().size();
-            batch.expired()
-                    .forEach(row -> LOG.atInfo()
-                            .addKeyValue("node", row.node())
-                            .addKeyValue("service", row.serviceId())
-                            .addKeyValue("check", row.checkId())
-                            .log("deregistered a service whose lease has expired"));
+            batch.logExpired();
             finish(queue, batch, true);
             return;
         }
@@ -478,12 +475,7 @@ public final class CheckTracker implements LeaderTask {
                 LOG.atWarn().addKeyValue("error", error).log("cannot write check results; retrying");
             }
             failing = true;
-            for (WriteQueue.Write write : batch.writes()) {
-                complete(
-                        List.copyOf(write.waiters()),
-                        new Outcome.Failure<>(new RpcException(Submission.code(outcome), error)));
-                write.waiters().clear();
-            }
+            complete(batch.takeWaiters(), new Outcome.Failure<>(new RpcException(Submission.code(outcome), error)));
         }
         timers.schedule(SWEEP_INTERVAL, () -> executor.execute(() -> finish(queue, batch, false)));
     }

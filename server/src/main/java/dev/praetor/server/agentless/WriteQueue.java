@@ -1,17 +1,24 @@
 package dev.praetor.server.agentless;
 
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
+import dev.praetor.consensus.Submission;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.history.Author;
+import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
+import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.HeapSize;
 import dev.praetor.state.table.Names;
 import java.util.ArrayList;
@@ -24,6 +31,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The checks whose state must be written, with at most one write in flight for each. Writes are check-and-set
@@ -32,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteQueue {
 
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.agentless");
     private static final int MAX_BATCHES = 64;
     private static final int MAX_BATCH_CHECKS = 128;
     private static final int MAX_BATCH_BYTES = 256 << 10;
@@ -44,7 +54,30 @@ final class WriteQueue {
      *
      * @param expired one check of each instance that it deregisters
      */
-    record Batch(Author author, List<Write> writes, List<TxnOp> operations, List<HealthCheck> expired) {}
+    record Batch(Author author, List<Write> writes, List<TxnOp> operations, List<HealthCheck> expired) {
+
+        Command command() {
+            return new Command(MessageType.TXN, new TxnRequest("", operations, new WriteRequest(""))).by(author);
+        }
+
+        /** Removes and returns the waiters, so that a retry does not complete them again. */
+        List<PendingReply<Boolean>> takeWaiters() {
+            List<PendingReply<Boolean>> all = new ArrayList<>();
+            for (Write write : writes) {
+                all.addAll(write.waiters());
+                write.waiters().clear();
+            }
+            return all;
+        }
+
+        void logExpired() {
+            expired.forEach(row -> LOG.atInfo()
+                    .addKeyValue("node", row.node())
+                    .addKeyValue("service", row.serviceId())
+                    .addKeyValue("check", row.checkId())
+                    .log("deregistered a service whose lease has expired"));
+        }
+    }
 
     private final Map<TrackedCheck, Write> queued = new LinkedHashMap<>();
     private final Map<TrackedCheck, Write> inFlight = new HashMap<>();
@@ -142,6 +175,13 @@ final class WriteQueue {
             batch.operations()
                     .add(new TxnOp(null, null, new TxnServiceOp("delete-cas", row.node(), service), null, null));
         }
+    }
+
+    /** Returns whether a batch failed because one of its rows had changed. A retry reads the rows again. */
+    static boolean isConflict(Outcome<Submission> outcome) {
+        return outcome instanceof Outcome.Success<Submission>(Submission.Applied applied)
+                && applied.result() instanceof TxnResponse response
+                && response.errors() != null;
     }
 
     void finish(Batch batch) {

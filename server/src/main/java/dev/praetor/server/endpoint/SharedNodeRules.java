@@ -54,7 +54,8 @@ public final class SharedNodeRules {
                     "belongs to " + owner + "; check IDs on the node " + Agentless.NODE
                             + " must be unique in the datacenter, so omit CheckID or include the instance's ID in it");
         }
-        if (Names.lower(checkId).startsWith(HealthCheck.SERVICE_MAINTENANCE) && !Names.same(checkId, HealthCheck.SERVICE_MAINTENANCE + serviceId)) {
+        if (Names.lower(checkId).startsWith(HealthCheck.SERVICE_MAINTENANCE)
+                && !Names.same(checkId, HealthCheck.SERVICE_MAINTENANCE + serviceId)) {
             throw conflict(checkId, "is reserved for the maintenance mode of another instance; choose another ID");
         }
     }

@@ -4,9 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.state.catalog.CheckKey;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -18,6 +19,7 @@ import java.util.function.Supplier;
  */
 final class CheckQueue {
     private final Executor executor;
+
     @GuardedBy("this")
     private final Map<CheckKey, CompletableFuture<Boolean>> lastWrites = new HashMap<>();
 
@@ -51,10 +53,14 @@ final class CheckQueue {
     }
 
     private synchronized CompletableFuture<?>[] enter(Set<CheckKey> checks, CompletableFuture<Boolean> write) {
-        return checks.stream()
-                .map(check -> lastWrites.put(check, write))
-                .filter(Objects::nonNull)
-                .toArray(CompletableFuture<?>[]::new);
+        List<CompletableFuture<Boolean>> earlier = new ArrayList<>();
+        for (CheckKey check : checks) {
+            CompletableFuture<Boolean> last = lastWrites.put(check, write);
+            if (last != null) {
+                earlier.add(last);
+            }
+        }
+        return earlier.toArray(CompletableFuture<?>[]::new);
     }
 
     private synchronized void leave(Set<CheckKey> checks, CompletableFuture<Boolean> write) {

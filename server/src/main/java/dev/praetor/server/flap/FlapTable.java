@@ -24,6 +24,7 @@ final class FlapTable {
 
     private final Map<CheckKey, Entry> entries = new ConcurrentHashMap<>();
     private final long maxReportBytes;
+
     @GuardedBy("this")
     private long reportBytes;
 

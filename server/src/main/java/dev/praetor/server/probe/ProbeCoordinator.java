@@ -387,7 +387,8 @@ final class ProbeCoordinator implements WorkerLink.Listener {
 
     /** Returns a server's rendezvous hash for a check. Every leader computes the same value. */
     private static long weight(CheckKey check, String serverId) {
-        return mix(mix(mix(serverId.hashCode()) + check.node().hashCode()) + check.checkId().hashCode());
+        return mix(mix(mix(serverId.hashCode()) + check.node().hashCode())
+                + check.checkId().hashCode());
     }
 
     /** The SplitMix64 finalizer. */

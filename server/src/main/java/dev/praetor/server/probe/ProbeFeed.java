@@ -117,9 +117,7 @@ final class ProbeFeed {
 
     /** A restore can bring definitions into a cluster whose feature gate is still closed. */
     private void loadOwnedOnceAllowed(StateSnapshot state) {
-        if (!probesOwned.get()
-                && CheckDefinitions.areActive(state)
-                && probesOwned.compareAndSet(false, true)) {
+        if (!probesOwned.get() && CheckDefinitions.areActive(state) && probesOwned.compareAndSet(false, true)) {
             executor.execute(() -> markNode(state(), Agentless.NODE));
         }
     }

@@ -43,28 +43,39 @@ final class ProbeWorker {
 
     private final Clock clock;
     private final Timers timers;
+
     @GuardedBy("this")
     private final ProbeLanes<ProbeJob> lanes;
+
     @GuardedBy("this")
     private final Map<Long, ProbeJob> jobs = new HashMap<>();
+
     @GuardedBy("this")
     private final LargeProbes<ProbeJob> turns;
+
     @GuardedBy("this")
     private final UnsentReports unsent = new UnsentReports(HeapShare.CHECK_OUTPUTS.bytes());
+
     private final HeapPool memory = HeapPool.of(HeapShare.STATE);
 
     @GuardedBy("this")
     private ProbeRunner runner;
+
     @GuardedBy("this")
     private @Nullable ProbeSession session;
+
     @GuardedBy("this")
     private Timers.Timeout expiry = () -> {};
+
     @GuardedBy("this")
     private CheckCidrs allowed = new CheckCidrs(List.of());
+
     @GuardedBy("this")
     private Duration updateInterval = Duration.ZERO;
+
     @GuardedBy("this")
     private int outputMaxSize;
+
     @GuardedBy("this")
     private long nextStartNanos;
 
@@ -72,8 +83,9 @@ final class ProbeWorker {
         this.clock = clock;
         this.timers = timers;
         this.runner = new NetworkRunner(timers);
-        this.lanes = new ProbeLanes<>(clock, this::probe);
-        this.turns = new LargeProbes<>(HeapShare.RUNNING_PROBES.bytes(), lanes::submit);
+        ProbeLanes<ProbeJob> created = new ProbeLanes<>(clock, this::probe);
+        this.lanes = created;
+        this.turns = new LargeProbes<>(HeapShare.RUNNING_PROBES.bytes(), created::submit);
     }
 
     /** Replaces the network, for simulations. */
@@ -167,8 +179,7 @@ final class ProbeWorker {
         }
     }
 
-    @GuardedBy("this")
-    private Runnable probe(ProbeJob job) {
+    private synchronized Runnable probe(ProbeJob job) {
         CheckType check = job.check();
         int maximum = Output.maximum(check.probe().outputMaxSize(), outputMaxSize);
         return runner.start(check, allowed, maximum, result -> onResult(job, result, maximum));

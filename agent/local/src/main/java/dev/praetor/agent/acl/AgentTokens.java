@@ -24,8 +24,10 @@ public final class AgentTokens {
 
     private final @Nullable Path dataDirectory;
     private volatile Map<AgentToken, StoredToken> tokensByKind = Map.of();
+
     @GuardedBy("this")
     private @Nullable TokenFile file;
+
     private volatile String enrolled = "";
     private volatile boolean enrolledForDns;
     private volatile Runnable changed = () -> {};

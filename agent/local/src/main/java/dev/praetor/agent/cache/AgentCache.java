@@ -74,11 +74,13 @@ public final class AgentCache implements AutoCloseable {
     private final long maximumBytes;
     private final Supplier<RateLimit> fetchLimit;
     private final CacheObserver observer;
+
     @GuardedBy("this")
     private final BoundedCache<Key, Slot<?>> entries;
 
     @GuardedBy("this")
     private Timers.@Nullable Timeout sweep;
+
     @GuardedBy("this")
     private boolean closed;
 

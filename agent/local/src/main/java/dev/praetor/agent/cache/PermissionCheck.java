@@ -34,8 +34,10 @@ final class PermissionCheck {
 
     @GuardedBy("this")
     private @Nullable Authorizer known;
+
     @GuardedBy("this")
     private boolean checked;
+
     private volatile long nextCheckNanos;
 
     /** @param changed runs before any reader that saw new permissions continues */

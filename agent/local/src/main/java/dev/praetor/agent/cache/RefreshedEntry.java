@@ -28,8 +28,10 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
 
     @GuardedBy("this")
     private final List<Waiter<R>> waiters = new ArrayList<>();
+
     @GuardedBy("this")
     private @Nullable RpcResponse<R> latest;
+
     @GuardedBy("this")
     private long index;
     /** The time of the first failure since the latest response; {@code null} while refreshes succeed. */

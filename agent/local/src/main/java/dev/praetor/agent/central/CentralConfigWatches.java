@@ -43,12 +43,16 @@ public final class CentralConfigWatches implements AutoCloseable {
 
     @GuardedBy("this")
     private final Map<DefaultsQuery, DefaultsWatch> byQuery = new HashMap<>();
+
     @GuardedBy("this")
     private final Map<String, DefaultsWatch> byService = new HashMap<>();
+
     @GuardedBy("this")
     private final Set<String> pending = new HashSet<>();
+
     @GuardedBy("this")
     private final List<PendingReply<Done>> waiting = new ArrayList<>();
+
     @GuardedBy("this")
     private boolean closed;
 

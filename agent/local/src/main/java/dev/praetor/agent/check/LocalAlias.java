@@ -21,8 +21,10 @@ final class LocalAlias implements RunningCheck {
     private final CheckResultWriter results;
     private final Executor executor;
     private final AtomicBoolean refreshPending = new AtomicBoolean();
+
     @GuardedBy("this")
     private @Nullable CheckResult lastResult;
+
     private volatile boolean stopped;
     private volatile LocalState.@Nullable Subscription subscription;
 

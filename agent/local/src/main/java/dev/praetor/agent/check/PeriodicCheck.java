@@ -30,8 +30,10 @@ final class PeriodicCheck implements RunningCheck {
     private final CheckResultWriter results;
     private final Timers timers;
     private final Executor executor;
+
     @GuardedBy("this")
     private Timers.@Nullable Timeout next;
+
     @GuardedBy("this")
     private boolean stopped;
 

@@ -19,6 +19,7 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
 
     private volatile ScriptPermission scripts;
     private final CheckFactory factory;
+
     @GuardedBy("this")
     private final Map<String, RunningCheck> running = new HashMap<>();
 

@@ -25,14 +25,19 @@ final class TtlCheck implements RunningCheck {
     private final Clock clock;
     private final Consumer<CheckState> persistence;
     private final Duration firstDeadline;
+
     @GuardedBy("this")
     private String lastStatus;
+
     @GuardedBy("this")
     private String lastOutput;
+
     @GuardedBy("this")
     private boolean expired;
+
     @GuardedBy("this")
     private Timers.@Nullable Timeout deadline;
+
     @GuardedBy("this")
     private boolean stopped;
 

@@ -20,8 +20,10 @@ final class EventWait {
     private final Predicate<String> visible;
     private final @Unsigned long clientIndex;
     private final PendingReply<UserEvents.QueryResult> reply = new PendingReply<>(this::release);
+
     @GuardedBy("this")
     private Timers.@Nullable Timeout timeout;
+
     @GuardedBy("this")
     private boolean ended;
 

@@ -51,12 +51,16 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
 
     @GuardedBy("this")
     private long index;
+
     @GuardedBy("this")
     private int failures;
+
     @GuardedBy("this")
     private boolean closed;
+
     @GuardedBy("this")
     private @Nullable Reply<R> running;
+
     @GuardedBy("this")
     private Timers.@Nullable Timeout next;
 

@@ -59,8 +59,10 @@ public final class LocalProxies implements AutoCloseable {
         private final String proxyId;
         private final Consumer<Optional<LocalProxy>> listener;
         private volatile boolean closed;
+
         @GuardedBy("this")
         private boolean reported;
+
         @GuardedBy("this")
         private Optional<LocalProxy> last = Optional.empty();
 

@@ -38,6 +38,7 @@ public final class Registrar {
     private final DefinitionStore store;
     private final CatalogPush push;
     private final SidecarSettings sidecars;
+
     @GuardedBy("this")
     private final RegistrationTimes times;
 
@@ -321,12 +322,16 @@ public final class Registrar {
     @SuppressWarnings("ReferenceEquality") // a service that did not change stays the same object
     @GuardedBy("this")
     private void recordTimes(LocalSnapshot before, LocalSnapshot next) {
-        before.services().keySet().stream()
-                .filter(id -> next.service(id) == null)
-                .forEach(times::removed);
-        next.services().values().stream()
-                .filter(service -> before.service(service.id()) != service)
-                .forEach(service -> times.registered(service.id()));
+        for (String id : before.services().keySet()) {
+            if (next.service(id) == null) {
+                times.removed(id);
+            }
+        }
+        for (LocalService service : next.services().values()) {
+            if (before.service(service.id()) != service) {
+                times.registered(service.id());
+            }
+        }
     }
 
     private void rejectChecks(List<Registration> services, List<CheckDefinition> checks) {

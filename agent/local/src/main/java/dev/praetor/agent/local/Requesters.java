@@ -28,8 +28,10 @@ public final class Requesters {
     }
 
     private final ScopedValue<Requester> current = ScopedValue.newInstance();
+
     @GuardedBy("this")
     private final SequencedMap<String, Requester> services = new LinkedHashMap<>();
+
     @GuardedBy("this")
     private final SequencedMap<String, Requester> checks = new LinkedHashMap<>();
 

@@ -57,14 +57,19 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     @GuardedBy("this")
     private final Backlog backlog = new Backlog();
+
     @GuardedBy("this")
     private final TagOverrides tags = new TagOverrides();
+
     @GuardedBy("this")
     private final DeferredOutputs outputs;
+
     @GuardedBy("this")
     private @Nullable RemoteView remote;
+
     @GuardedBy("this")
     private boolean started;
+
     @GuardedBy("this")
     private boolean stopped;
     /** Whether a round is running. */
@@ -79,6 +84,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     @GuardedBy("this")
     private LocalState.@Nullable Subscription subscription;
+
     @GuardedBy("this")
     private @Nullable RemovedServices removed;
 
@@ -305,7 +311,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
                     snapshot,
                     catalogView,
                     change,
-                    new SyncPlan.Rules(outputs::canDefer, service -> !round.fullSync() && tags.areUnsent(service)));
+                    new SyncPlan.Rules(this::canDefer, service -> !round.fullSync() && hasUnsentTags(service)));
             outputs.defer(plan.deferred());
         }
         if (!round.fullSync()
@@ -319,6 +325,14 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             journal.compared(plan, snapshot);
         }
         write(plan, 0, round);
+    }
+
+    private synchronized boolean canDefer(String checkId) {
+        return outputs.canDefer(checkId);
+    }
+
+    private synchronized boolean hasUnsentTags(LocalService service) {
+        return tags.areUnsent(service);
     }
 
     /**

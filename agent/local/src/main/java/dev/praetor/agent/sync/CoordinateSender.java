@@ -33,8 +33,10 @@ public final class CoordinateSender implements AutoCloseable {
     private final Supplier<String> agentToken;
     private final Timers timers;
     private final RandomGenerator random;
+
     @GuardedBy("this")
     private Timers.@Nullable Timeout next;
+
     @GuardedBy("this")
     private boolean closed;
 

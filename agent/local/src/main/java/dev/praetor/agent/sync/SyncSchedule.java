@@ -33,7 +33,12 @@ final class SyncSchedule {
     private boolean closed;
 
     /** @param requestFullSync called without this object's lock */
-    SyncSchedule(SyncSettings settings, Timers timers, RandomGenerator random, IntSupplier clusterSize, Runnable requestFullSync) {
+    SyncSchedule(
+            SyncSettings settings,
+            Timers timers,
+            RandomGenerator random,
+            IntSupplier clusterSize,
+            Runnable requestFullSync) {
         this.settings = settings;
         this.timers = timers;
         this.random = random;
@@ -45,7 +50,8 @@ final class SyncSchedule {
     synchronized void catalogRead() {
         periodic.cancel();
         if (!closed) {
-            periodic = timers.schedule(SyncPace.fullSyncDelay(settings, clusterSize.getAsInt(), random), requestFullSync);
+            periodic =
+                    timers.schedule(SyncPace.fullSyncDelay(settings, clusterSize.getAsInt(), random), requestFullSync);
         }
     }
 

@@ -14,16 +14,22 @@ final class WriteStage {
 
     @GuardedBy("this")
     private final Queue<SyncStep> pending;
+
     private final Writer writer;
     private final CompletionListener end;
+
     @GuardedBy("this")
     private int inFlight;
+
     @GuardedBy("this")
     private boolean running;
+
     @GuardedBy("this")
     private boolean runAgain;
+
     @GuardedBy("this")
     private boolean failed;
+
     @GuardedBy("this")
     private boolean ended;
 

@@ -38,8 +38,10 @@ public final class AgentlessModule implements ServerModule {
     // The inputs of the settings.
     @GuardedBy("this")
     private AgentlessSettings configured = AgentlessSettings.OFF;
+
     @GuardedBy("this")
     private boolean apiStated;
+
     private volatile boolean ownsInstances;
 
     @Override

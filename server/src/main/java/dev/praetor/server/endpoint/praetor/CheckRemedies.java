@@ -33,8 +33,7 @@ final class CheckRemedies {
             return "The agent on node " + node + " runs this check but is not responding. See the node's "
                     + HealthCheck.SERF_HEALTH + " check first.";
         }
-        if (check.type().isEmpty()
-                && check.isMaintenance()) {
+        if (check.type().isEmpty() && check.isMaintenance()) {
             return "Maintenance mode was enabled in the catalog. To disable it, use the web UI or remove this check"
                     + " through /v1/catalog/deregister.";
         }

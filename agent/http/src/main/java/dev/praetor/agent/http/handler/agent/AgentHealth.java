@@ -4,7 +4,6 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalSnapshot;
-import dev.praetor.agent.local.Maintenance;
 import dev.praetor.model.catalog.HealthCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
