@@ -75,8 +75,8 @@ record ClientCore(
         ServerSelector servers =
                 new ServerSelector(gossip.servers(), server -> !security.usesTls(server), random, failures::increment);
         CallTimes times = new CallTimes(
-                () -> agent.current().consensus().rpcClientTimeout(),
-                config.consensus().rpcHoldTimeout(),
+                () -> agent.current().get(RpcKeys.CLIENT_TIMEOUT),
+                config.get(RpcKeys.HOLD_TIMEOUT),
                 config.queryTimes());
         LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, agent.blocking, random);
         ServerRebalancer rebalancer =

@@ -3,13 +3,15 @@ package dev.praetor.agent;
 import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.cluster.GossipPools;
-import dev.praetor.agent.config.ServerConfig;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
 import dev.praetor.server.events.PoolEvents;
+import dev.praetor.server.settings.ServerSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +31,7 @@ final class ClusterModule {
         agent.lifecycle.onStart(
                 Start.CORE, () -> await(startup, agent.config.node().role()));
         agent.lifecycle.onStart(Start.JOIN, () -> agent.gossip.created().join(agent.host.ready()));
-        agent.lifecycle.onReload(changed -> reload(agent.consensus(), changed.consensus()));
+        agent.lifecycle.onReload(changed -> reload(agent.consensus(), changed));
         ClusterSettingsModule.install(agent);
         agent.lifecycle.onStop(Stop.SERVICES, () -> {
             // If another feature failed to start, the core may still be opening its ports and files.
@@ -75,10 +77,11 @@ final class ClusterModule {
         }
     }
 
-    private static void reload(@Nullable Consensus raft, ServerConfig changed) {
+    private static void reload(@Nullable Consensus raft, RuntimeConfig changed) {
         if (raft != null) {
-            raft.electionTimeout(JRaftSettings.electionTimeout(changed.raftMultiplier()));
-            raft.configureSnapshots(changed.snapshotInterval(), changed.snapshotThreshold());
+            raft.electionTimeout(JRaftSettings.electionTimeout(changed.get(ServerKeys.RAFT_MULTIPLIER)));
+            ServerSettings.Snapshots snapshots = ServerSettingsFactory.snapshots(changed);
+raft.configureSnapshots(snapshots.interval(), snapshots.threshold());
         }
     }
 }

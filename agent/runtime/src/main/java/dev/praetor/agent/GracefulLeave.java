@@ -1,5 +1,6 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.local.Done;
 import dev.praetor.base.go.GoDuration;
@@ -132,7 +133,7 @@ final class GracefulLeave implements Leave.Action {
     }
 
     private void drain() {
-        Duration drain = agent.config.node().server() ? agent.config.consensus().leaveDrainTime() : Duration.ZERO;
+        Duration drain = agent.config.node().server() ? agent.config.get(ServerKeys.LEAVE_DRAIN_TIME) : Duration.ZERO;
         if (drain.isPositive()) {
             log.atInfo().addKeyValue("drain_time", GoDuration.format(drain)).log("Waiting to drain RPC traffic");
         }

@@ -8,8 +8,8 @@ import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.ServerNetwork;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.config.ServerConfig;
 import dev.praetor.agent.config.key.MeshKeys;
+import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.agent.limit.LimitedCalls;
@@ -92,7 +92,7 @@ record ServerCore(
                 ? new ServerNetwork(
                         config,
                         gossip.servers(),
-                        () -> limits(agent.current().consensus()),
+                        () -> limits(agent.current()),
                         agent.tls.internal(),
                         new RpcTelemetry(metrics),
                         metrics,
@@ -223,7 +223,7 @@ record ServerCore(
     private void open(ServerNetwork port, RuntimeConfig config, Metrics metrics) {
         Methods methods = ServerMethods.of(
                 node,
-                config.consensus().streaming(),
+                config.get(RpcKeys.ENABLE_STREAMING),
                 (name, rateClass, method) -> limited(
                         name,
                         rateClass,
@@ -243,8 +243,8 @@ record ServerCore(
         }
     }
 
-    private static PortLimits limits(ServerConfig now) {
-        return new PortLimits(now.rpcHandshakeTimeout(), now.rpcConnectionsPerClient());
+    private static PortLimits limits(RuntimeConfig now) {
+        return new PortLimits(now.get(RpcKeys.HANDSHAKE_TIMEOUT), now.get(RpcKeys.MAX_CONNS_PER_CLIENT));
     }
 
     /**

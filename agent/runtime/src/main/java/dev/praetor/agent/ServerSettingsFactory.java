@@ -4,9 +4,14 @@ import dev.praetor.agent.config.ConnectConfig;
 import dev.praetor.agent.config.HistoryConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.IgnoredKeys;
+import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.base.Version;
+import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.protocol.settings.Enrollment;
@@ -57,16 +62,14 @@ final class ServerSettingsFactory {
                 config.node().devMode() ? null : config.node().dataDirectory(),
                 config.node().bootstrap() || config.node().devMode(),
                 config.node().bootstrapExpect(),
-                config.consensus().raftMultiplier(),
-                new ServerSettings.Snapshots(
-                        config.consensus().snapshotThreshold(),
-                        config.consensus().snapshotInterval()),
-                config.consensus().autopilot(),
+                config.get(ServerKeys.RAFT_MULTIPLIER),
+                snapshots(config),
+                autopilot(config.settings()),
                 acl(config, resolverWrapper),
                 new ServerTimings(
-                        config.consensus().rpcHoldTimeout(),
-                        () -> current.get().consensus().rpcClientTimeout(),
-                        config.consensus().sessionTtlMinimum(),
+                        config.get(RpcKeys.HOLD_TIMEOUT),
+                        () -> current.get().get(RpcKeys.CLIENT_TIMEOUT),
+                        config.get(ServerKeys.SESSION_TTL_MIN),
                         ServerTimings.DEFAULT.reconcile(),
                         ServerTimings.DEFAULT.tombstoneTtl(),
                         ServerTimings.DEFAULT.tombstoneGranularity(),
@@ -78,7 +81,7 @@ final class ServerSettingsFactory {
                         WatchSettings.DEFAULT.idleSweep()),
                 // Secondary datacenters replicate config entries from the primary.
                 config.node().primaryDatacenter().equals(config.node().datacenter())
-                        ? config.consensus().bootstrapEntries()
+                        ? config.bootstrapEntries()
                         : List.of(),
                 ConnectConfig.of(config.settings()).withEnrollment(enrollment),
                 HistoryConfig.of(config.settings()));
@@ -94,5 +97,24 @@ final class ServerSettingsFactory {
                 resolverWrapper,
                 AclSettings.OFF.minTokenTtl(),
                 FirstStart.managementToken(config));
+    }
+
+    static ServerSettings.Snapshots snapshots(RuntimeConfig config) {
+        // The log keeps the entries since the previous snapshot, so a higher threshold retains more entries.
+        long threshold = Math.max(config.get(ServerKeys.RAFT_SNAPSHOT_THRESHOLD), config.get(ServerKeys.RAFT_TRAILING_LOGS));
+        return new ServerSettings.Snapshots(threshold, config.get(ServerKeys.RAFT_SNAPSHOT_INTERVAL));
+    }
+
+    private static AutopilotConfig autopilot(Settings settings) {
+        return new AutopilotConfig(
+                settings.get(ServerKeys.CLEANUP_DEAD_SERVERS),
+                settings.get(ServerKeys.LAST_CONTACT_THRESHOLD),
+                settings.get(ServerKeys.MAX_TRAILING_LOGS),
+                settings.get(ServerKeys.MIN_QUORUM),
+                settings.get(ServerKeys.SERVER_STABILIZATION_TIME),
+                settings.get(ServerKeys.REDUNDANCY_ZONE_TAG),
+                settings.get(IgnoredKeys.DISABLE_UPGRADE_MIGRATION),
+                settings.get(IgnoredKeys.UPGRADE_VERSION_TAG),
+                AutopilotConfig.DEFAULT.raftIndex());
     }
 }

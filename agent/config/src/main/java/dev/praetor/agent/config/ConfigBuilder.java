@@ -4,7 +4,6 @@ import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.HttpKeys;
-import dev.praetor.agent.config.key.IgnoredKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.NetworkKeys;
@@ -16,7 +15,6 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.socket.Subnet;
 import dev.praetor.model.catalog.Locality;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.operator.AutopilotConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +72,7 @@ final class ConfigBuilder {
                 remote,
                 UiConfig.of(settings),
                 tls,
-                consensus(),
+                bootstrapEntries,
                 RequestLimits.of(settings),
                 AutoReload.of(settings, sources, tls),
                 settings,
@@ -195,34 +193,5 @@ final class ConfigBuilder {
         return directory.isEmpty() ? null : Path.of(directory);
     }
 
-    private ServerConfig consensus() {
-        return new ServerConfig(
-                settings.get(ServerKeys.RAFT_MULTIPLIER),
-                // The log keeps the entries since the previous snapshot, so their distance sets the trailing entries.
-                Math.max(settings.get(ServerKeys.RAFT_SNAPSHOT_THRESHOLD), settings.get(ServerKeys.RAFT_TRAILING_LOGS)),
-                settings.get(ServerKeys.RAFT_SNAPSHOT_INTERVAL),
-                autopilot(),
-                settings.get(ServerKeys.SESSION_TTL_MIN),
-                settings.get(RpcKeys.HOLD_TIMEOUT),
-                settings.get(RpcKeys.CLIENT_TIMEOUT),
-                settings.get(RpcKeys.HANDSHAKE_TIMEOUT),
-                settings.get(RpcKeys.MAX_CONNS_PER_CLIENT),
-                settings.get(ServerKeys.LEAVE_DRAIN_TIME),
-                settings.get(ServerKeys.SERVER_REJOIN_AGE_MAX),
-                settings.get(RpcKeys.ENABLE_STREAMING),
-                bootstrapEntries);
-    }
 
-    private AutopilotConfig autopilot() {
-        return new AutopilotConfig(
-                settings.get(ServerKeys.CLEANUP_DEAD_SERVERS),
-                settings.get(ServerKeys.LAST_CONTACT_THRESHOLD),
-                settings.get(ServerKeys.MAX_TRAILING_LOGS),
-                settings.get(ServerKeys.MIN_QUORUM),
-                settings.get(ServerKeys.SERVER_STABILIZATION_TIME),
-                settings.get(ServerKeys.REDUNDANCY_ZONE_TAG),
-                settings.get(IgnoredKeys.DISABLE_UPGRADE_MIGRATION),
-                settings.get(IgnoredKeys.UPGRADE_VERSION_TAG),
-                AutopilotConfig.DEFAULT.raftIndex());
-    }
 }

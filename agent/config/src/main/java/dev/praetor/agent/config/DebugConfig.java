@@ -7,6 +7,7 @@ import dev.praetor.agent.config.key.IgnoredKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.base.go.GoAddress;
@@ -153,7 +154,7 @@ public final class DebugConfig {
     /** Adds the Raft and leader timings, which are configurable only through the multiplier. */
     private void consensus() {
         boolean dev = config.node().devMode();
-        int multiplier = config.consensus().raftMultiplier();
+        int multiplier = config.get(ServerKeys.RAFT_MULTIPLIER);
         put("ConsulRaftElectionTimeout", Duration.ofMillis((dev ? 52L : 1000L) * multiplier));
         put("ConsulRaftHeartbeatTimeout", Duration.ofMillis((dev ? 35L : 1000L) * multiplier));
         put("ConsulRaftLeaderLeaseTimeout", Duration.ofMillis((dev ? 20L : 500L) * multiplier));

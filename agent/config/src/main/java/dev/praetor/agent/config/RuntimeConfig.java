@@ -3,6 +3,7 @@ package dev.praetor.agent.config;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.HttpKeys;
 import dev.praetor.agent.config.key.Key;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.protocol.auth.RemoteSettings;
 import dev.praetor.protocol.settings.QueryTimes;
@@ -15,6 +16,7 @@ import java.util.List;
  * several settings or from the machine, such as the node name and the expanded address templates. The keys behind those
  * values return them as written, so use the member instead.
  *
+ * @param bootstrapEntries the config entries that the leader creates if they are missing
  * @param warnings warnings to log, in order
  * @param unimplemented one message for each setting that is set but not implemented
  */
@@ -24,7 +26,7 @@ public record RuntimeConfig(
         RemoteAddresses remote,
         UiConfig ui,
         TlsConfig tls,
-        ServerConfig consensus,
+        List<ConfigEntry> bootstrapEntries,
         RequestLimits requestLimits,
         AutoReload autoReload,
         Settings settings,
@@ -70,8 +72,7 @@ public record RuntimeConfig(
                 network,
                 remote,
                 ui,
-                tls,
-                consensus,
+                tls, bootstrapEntries,
                 requestLimits,
                 autoReload,
                 settings,

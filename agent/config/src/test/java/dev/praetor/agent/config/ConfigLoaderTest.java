@@ -7,6 +7,8 @@ import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.HttpKeys;
 import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.NodeKeys;
+import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.gossip.swim.GossipTuning;
@@ -65,7 +67,7 @@ class ConfigLoaderTest {
                 .isEqualTo(new NetworkConfig.Ports(8500, -1, 8502, 8503, 8600, 8301, 8302, 8300));
         assertThat(config.get(LogKeys.LEVEL)).isEqualTo("DEBUG");
         assertThat(config.ui().enabled()).isTrue();
-        assertThat(config.consensus().raftMultiplier()).isEqualTo(1);
+        assertThat(config.get(ServerKeys.RAFT_MULTIPLIER)).isEqualTo(1);
         assertThat(config.get(NodeKeys.LEAVE_ON_TERMINATE)).isFalse();
         assertThat(config.get(NodeKeys.SKIP_LEAVE_ON_INTERRUPT)).isTrue();
     }
@@ -79,21 +81,23 @@ class ConfigLoaderTest {
         assertThat(config.network().ports().grpcTls()).isEqualTo(8503);
         assertThat(config.get(LogKeys.LEVEL)).isEqualTo("INFO");
         assertThat(config.ui().enabled()).isFalse();
-        assertThat(config.consensus())
-                .isEqualTo(new ServerConfig(
-                        5,
-                        16_384,
-                        Duration.ofSeconds(30),
-                        AutopilotConfig.DEFAULT,
-                        Duration.ofSeconds(10),
-                        Duration.ofSeconds(7),
-                        Duration.ofSeconds(60),
-                        Duration.ofSeconds(5),
-                        100,
-                        Duration.ofSeconds(5),
-                        Duration.ofDays(7),
-                        true,
-                        List.of()));
+        assertThat(config.get(ServerKeys.RAFT_MULTIPLIER)).isEqualTo(5);
+assertThat(config.get(ServerKeys.RAFT_SNAPSHOT_THRESHOLD)).isEqualTo(16_384);
+assertThat(config.get(ServerKeys.RAFT_SNAPSHOT_INTERVAL)).isEqualTo(Duration.ofSeconds(30));
+assertThat(config.get(ServerKeys.CLEANUP_DEAD_SERVERS)).isTrue();
+assertThat(config.get(ServerKeys.LAST_CONTACT_THRESHOLD)).isEqualTo(AutopilotConfig.DEFAULT.lastContactThreshold());
+assertThat(config.get(ServerKeys.MAX_TRAILING_LOGS)).isEqualTo(AutopilotConfig.DEFAULT.maxTrailingLogs());
+assertThat(config.get(ServerKeys.MIN_QUORUM)).isZero();
+assertThat(config.get(ServerKeys.SERVER_STABILIZATION_TIME)).isEqualTo(AutopilotConfig.DEFAULT.serverStabilizationTime());
+assertThat(config.get(ServerKeys.SESSION_TTL_MIN)).isEqualTo(Duration.ofSeconds(10));
+assertThat(config.get(RpcKeys.HOLD_TIMEOUT)).isEqualTo(Duration.ofSeconds(7));
+assertThat(config.get(RpcKeys.CLIENT_TIMEOUT)).isEqualTo(Duration.ofSeconds(60));
+assertThat(config.get(RpcKeys.HANDSHAKE_TIMEOUT)).isEqualTo(Duration.ofSeconds(5));
+assertThat(config.get(RpcKeys.MAX_CONNS_PER_CLIENT)).isEqualTo(100);
+assertThat(config.get(ServerKeys.LEAVE_DRAIN_TIME)).isEqualTo(Duration.ofSeconds(5));
+assertThat(config.get(ServerKeys.SERVER_REJOIN_AGE_MAX)).isEqualTo(Duration.ofDays(7));
+assertThat(config.get(RpcKeys.ENABLE_STREAMING)).isTrue();
+assertThat(config.bootstrapEntries()).isEmpty();
         assertThat(config.get(ServiceKeys.CHECK_OUTPUT_MAX_SIZE)).isEqualTo(4096);
         assertThat(config.get(HttpKeys.KV_MAX_VALUE_SIZE)).isEqualTo(524_288);
         assertThat(config.get(NodeKeys.LEAVE_ON_TERMINATE)).isFalse();
@@ -149,7 +153,7 @@ class ConfigLoaderTest {
         assertThat(config.network().http()).containsExactly("127.0.0.1", "::1");
         assertThat(config.get(LogKeys.LEVEL)).isEqualTo("warn");
         assertThat(config.get(HttpKeys.KV_MAX_VALUE_SIZE)).isEqualTo(7);
-        assertThat(config.consensus().sessionTtlMinimum()).isEqualTo(Duration.ofSeconds(1));
+        assertThat(config.get(ServerKeys.SESSION_TTL_MIN)).isEqualTo(Duration.ofSeconds(1));
         assertThat(config.get(NodeKeys.LEAVE_ON_TERMINATE)).isTrue();
     }
 

@@ -175,7 +175,7 @@ class KeyStatesTest {
                 config.remote(),
                 config.ui(),
                 config.tls(),
-                config.consensus(),
+                config.bootstrapEntries(),
                 config.requestLimits(),
                 config.autoReload());
     }

@@ -74,7 +74,7 @@ class SilentSettingsTest {
         String entry = "config_entries { bootstrap { kind = \"service-defaults\" name = \"%s\" } }";
         RuntimeConfig config = ConfigFixture.dev(entry.formatted("web"), entry.formatted("WEB"));
 
-        assertThat(config.consensus().bootstrapEntries())
+        assertThat(config.bootstrapEntries())
                 .extracting(ConfigEntry::name)
                 .containsExactly("web");
         assertThat(config.warnings())

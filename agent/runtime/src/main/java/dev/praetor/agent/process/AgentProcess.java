@@ -10,6 +10,7 @@ import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.NodeKeys;
+import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.doctor.RuntimeCheck;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.agent.local.Done;
@@ -169,8 +170,8 @@ public final class AgentProcess {
         if (config.node().server()) {
             directory.checkLastSeen(
                     System.currentTimeMillis() / 1000,
-                    config.consensus().rejoinAgeMaximum(),
-                    GoDuration.format(config.consensus().rejoinAgeMaximum()));
+                    config.get(ServerKeys.SERVER_REJOIN_AGE_MAX),
+                    GoDuration.format(config.get(ServerKeys.SERVER_REJOIN_AGE_MAX)));
         }
         return directory.nodeId(configured, generated);
     }

@@ -150,7 +150,7 @@ class EntryRoundTripTest {
                             true, Map.of(), Map.of(), List.of(file.toString()), "", List.of(), List.of(), "host"),
                     HostAddresses.ofThisMachine());
 
-            assertThat(config.consensus().bootstrapEntries())
+            assertThat(config.bootstrapEntries())
                     .as("seed %d: %s", SEED, format.write(entry))
                     .containsExactly(expected);
         }
