@@ -3,6 +3,8 @@ package dev.praetor.agent.config;
 import dev.praetor.agent.aws.AwsAccess;
 import dev.praetor.agent.backup.S3Destination;
 import dev.praetor.agent.backup.S3Settings;
+import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.SnapshotKeys;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.protocol.snapshot.Destination;
@@ -63,74 +65,73 @@ final class BackupDestinations {
     }
 
     private static Path directory(FreeFormBlock block) throws ConfigException {
-        Path directory = block.directory("path", ".");
+        Path directory = block.directory(SnapshotKeys.LOCAL_PATH);
         block.requireKnownKeys();
         return directory;
     }
 
     private static S3Settings s3(FreeFormBlock block, Path scratch, Map<String, String> environment)
             throws ConfigException {
-        boolean kms = block.flag("s3_enable_kms");
-        boolean managedKeys = block.flag("s3_server_side_encryption");
-        String kmsKey = block.text("s3_kms_key", "");
-        String prefix = block.text("s3_key_prefix", "consul-snapshot").replaceAll("^/+|/+$", "");
+        boolean kms = block.get(SnapshotKeys.S3_ENABLE_KMS);
+        boolean managedKeys = block.get(SnapshotKeys.S3_MANAGED_KEYS);
+        String kmsKey = block.get(SnapshotKeys.S3_KMS_KEY);
+        String prefix = block.get(SnapshotKeys.S3_KEY_PREFIX).replaceAll("^/+|/+$", "");
         // Accepted for compatibility: no request goes to IAM.
-        block.text("iam_endpoint", "");
+        block.get(SnapshotKeys.IAM_ENDPOINT);
         S3Settings settings = new S3Settings(
-                block.text("s3_bucket", ""),
-                block.text("s3_region", ""),
-                url(block, "s3_endpoint", environment.getOrDefault("AWS_S3_ENDPOINT", "")),
-                block.flag("s3_force_path_style"),
+                block.get(SnapshotKeys.S3_BUCKET),
+                block.get(SnapshotKeys.S3_REGION),
+                url(block, SnapshotKeys.S3_ENDPOINT, environment.getOrDefault("AWS_S3_ENDPOINT", "")),
+                block.get(SnapshotKeys.S3_FORCE_PATH_STYLE),
                 prefix.isEmpty() ? "" : prefix + "/",
-                block.text("s3_static_snapshot_name", ""),
+                block.get(SnapshotKeys.S3_STATIC_SNAPSHOT_NAME),
                 kms ? "aws:kms" : managedKeys ? "AES256" : "",
                 kmsKey,
                 access(block),
                 scratch);
         block.requireKnownKeys();
         if (!kms && !kmsKey.isEmpty()) {
-            throw block.invalid("s3_kms_key", "requires s3_enable_kms = true");
+            throw block.invalid(SnapshotKeys.S3_KMS_KEY, "requires s3_enable_kms = true");
         }
         return settings;
     }
 
     private static AwsAccess access(FreeFormBlock block) throws ConfigException {
         AwsAccess access = new AwsAccess(
-                block.text("access_key_id", "").strip(),
-                block.text("secret_access_key", "").strip(),
-                block.text("session_token", "").strip(),
-                block.text("role_arn", ""),
-                block.text("role_session_name", ""),
-                block.text("web_identity_token_file", ""),
-                url(block, "sts_endpoint", ""));
+                block.get(SnapshotKeys.ACCESS_KEY_ID).strip(),
+                block.get(SnapshotKeys.SECRET_ACCESS_KEY).strip(),
+                block.get(SnapshotKeys.SESSION_TOKEN).strip(),
+                block.get(SnapshotKeys.ROLE_ARN),
+                block.get(SnapshotKeys.ROLE_SESSION_NAME),
+                block.get(SnapshotKeys.WEB_IDENTITY_TOKEN_FILE),
+                url(block, SnapshotKeys.STS_ENDPOINT, ""));
         if (access.accessKeyId().isEmpty() != access.secretAccessKey().isEmpty()) {
-            throw block.invalid("access_key_id", "and secret_access_key must be set together");
+            throw block.invalid(SnapshotKeys.ACCESS_KEY_ID, "and secret_access_key must be set together");
         }
         if (access.roleArn().isEmpty() && !access.webIdentityTokenFile().isEmpty()) {
-            throw block.invalid("web_identity_token_file", "requires role_arn");
+            throw block.invalid(SnapshotKeys.WEB_IDENTITY_TOKEN_FILE, "requires role_arn");
         }
         return access;
     }
 
     private static S3Settings requireBucket(FreeFormBlock block, S3Settings settings) throws ConfigException {
         if (settings.bucket().isEmpty()) {
-            throw block.invalid("s3_bucket", "is required");
+            throw block.invalid(SnapshotKeys.S3_BUCKET, "is required");
         }
         if (settings.bucket().contains("/") && !settings.bucket().startsWith("arn:")) {
-            throw block.invalid(
-                    "s3_bucket",
+            throw block.invalid(SnapshotKeys.S3_BUCKET,
                     "must be a bucket name, not " + GoQuote.quote(settings.bucket())
                             + "; put the path in s3_key_prefix");
         }
         if (settings.region().isBlank()) {
-            throw block.invalid("s3_region", "is required; S3-compatible servers usually accept \"us-east-1\"");
+            throw block.invalid(SnapshotKeys.S3_REGION, "is required; S3-compatible servers usually accept \"us-east-1\"");
         }
         return settings;
     }
 
     /** The default scheme is HTTPS. */
-    private static String url(FreeFormBlock block, String key, String defaultValue) throws ConfigException {
-        String text = block.text(key, defaultValue);
+    private static String url(FreeFormBlock block, Key<String> key, String defaultValue) throws ConfigException {
+        String text = block.get(key).isEmpty() ? defaultValue : block.get(key);
         String url = text.isEmpty() || text.contains("://") ? text : "https://" + text;
         if (!url.isEmpty() && !isEndpoint(url)) {
             if (isEndpoint(url.replace('_', 'a'))) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.Key;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
@@ -30,30 +31,42 @@ final class FreeFormBlock {
         this.fields.putAll(fields);
     }
 
-    private @Nullable Object get(String key) {
+    private @Nullable Object find(String key) {
         read.add(key);
         return fields.get(key);
     }
 
-    /** Returns the default if the value is absent or empty. */
-    String text(String key, String defaultValue) throws ConfigException {
-        return switch (get(key)) {
+    /** Returns a field's value, or its default if it is absent or an empty string. Numbers must not be negative. */
+    @SuppressWarnings("unchecked") // KeyGroup ties each kind to its Java type
+    <T> T get(Key<T> key) throws ConfigException {
+        Object value = switch (key.kind()) {
+            case STRING -> text(key.name(), (String) key.defaultValue());
+            case BOOL -> flag(key.name(), (Boolean) key.defaultValue());
+            case INT -> count(key.name(), (Integer) key.defaultValue());
+            case DURATION -> duration(key.name(), (Duration) key.defaultValue());
+            default -> throw new IllegalArgumentException("cannot read " + key + " of kind " + key.kind());
+        };
+        return (T) value;
+    }
+
+    private String text(String key, String defaultValue) throws ConfigException {
+        return switch (find(key)) {
             case null -> defaultValue;
             case String text -> text.isEmpty() ? defaultValue : text;
             default -> throw invalid(key, "must be a string");
         };
     }
 
-    boolean flag(String key) throws ConfigException {
-        return switch (get(key)) {
-            case null -> false;
+    private boolean flag(String key, boolean defaultValue) throws ConfigException {
+        return switch (find(key)) {
+            case null -> defaultValue;
             case Boolean flag -> flag;
             default -> throw invalid(key, "must be true or false");
         };
     }
 
-    int count(String key, int defaultValue) throws ConfigException {
-        Object value = get(key);
+    private int count(String key, int defaultValue) throws ConfigException {
+        Object value = find(key);
         if (value == null) {
             return defaultValue;
         }
@@ -64,8 +77,8 @@ final class FreeFormBlock {
         return number.intValue();
     }
 
-    Duration duration(String key, Duration defaultValue) throws ConfigException {
-        Object value = get(key);
+    private Duration duration(String key, Duration defaultValue) throws ConfigException {
+        Object value = find(key);
         if (value == null || value.equals("")) {
             return defaultValue;
         }
@@ -80,9 +93,9 @@ final class FreeFormBlock {
         }
     }
 
-    Path directory(String key, String defaultValue) throws ConfigException {
+    Path directory(Key<String> key) throws ConfigException {
         try {
-            return Path.of(text(key, defaultValue));
+            return Path.of(get(key));
         } catch (InvalidPathException malformed) {
             throw invalid(key, "is not a valid path: " + malformed.getReason());
         }
@@ -99,7 +112,7 @@ final class FreeFormBlock {
 
     /** Returns the blocks of a list, or a single block as a list. */
     List<FreeFormBlock> blocks(String key) throws ConfigException {
-        Object value = get(key);
+        Object value = find(key);
         List<?> items = value == null ? List.of() : value instanceof List<?> list ? list : List.of(value);
         List<FreeFormBlock> blocks = new ArrayList<>();
         for (Object item : items) {
@@ -133,6 +146,10 @@ final class FreeFormBlock {
                 throw new ConfigException("invalid config key " + path + "." + key);
             }
         }
+    }
+
+    ConfigException invalid(Key<?> key, String problem) {
+        return invalid(key.name(), problem);
     }
 
     ConfigException invalid(String key, String problem) {

@@ -1,7 +1,9 @@
 package dev.praetor.agent.config;
 
+import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.agent.config.key.SnapshotKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.json.JsonTree;
@@ -40,22 +42,22 @@ public record SnapshotAgentConfig(
         Settings logging) {
 
     private static final String KEY = ServerKeys.SNAPSHOT_AGENT.name();
-    private static final String EMBEDDED = "embedded";
+    private static final String EMBEDDED = SnapshotKeys.EMBEDDED.name();
     private static final Set<String> PLAN_KEYS =
             Set.of("snapshot", "backup_destinations", "local_storage", "aws_storage");
 
     /** Snapshots are named after the time, so they must not be taken too close together. */
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
-    private static final Map<String, String> CONNECTION_FLAGS = Map.of(
-            "http_addr", "http-addr",
-            "token", "token",
-            "token_file", "token-file",
-            "ca_file", "ca-file",
-            "ca_path", "ca-path",
-            "cert_file", "client-cert",
-            "key_file", "client-key",
-            "tls_server_name", "tls-server-name");
+    private static final Map<Key<String>, String> CONNECTION_FLAGS = Map.of(
+            SnapshotKeys.HTTP_ADDR, "http-addr",
+            SnapshotKeys.TOKEN, "token",
+            SnapshotKeys.TOKEN_FILE, "token-file",
+            SnapshotKeys.CA_FILE, "ca-file",
+            SnapshotKeys.CA_PATH, "ca-path",
+            SnapshotKeys.CERT_FILE, "client-cert",
+            SnapshotKeys.KEY_FILE, "client-key",
+            SnapshotKeys.TLS_SERVER_NAME, "tls-server-name");
 
     /**
      * The service registration and leader election of a long-running snapshot agent.
@@ -86,7 +88,7 @@ public record SnapshotAgentConfig(
     }
 
     private static boolean isEmbedded(Map<String, Object> block) throws ConfigException {
-        return new FreeFormBlock(KEY, block).flag(EMBEDDED);
+        return new FreeFormBlock(KEY, block).get(SnapshotKeys.EMBEDDED);
     }
 
     /** Returns a server's validated block in the form that it shares with other servers. */
@@ -162,27 +164,27 @@ public record SnapshotAgentConfig(
             Map<String, Object> fields, List<Destination> defaultDestinations, Map<String, String> environment)
             throws ConfigException {
         FreeFormBlock root = new FreeFormBlock(KEY, fields);
-        root.flag(EMBEDDED);
+        root.get(SnapshotKeys.EMBEDDED);
         // Accepted for compatibility: no license is needed.
-        root.text("license_path", "");
+        root.get(SnapshotKeys.LICENSE_PATH);
         FreeFormBlock snapshot = root.block("snapshot");
         FreeFormBlock log = root.block("log");
         List<Destination> destinations = BackupDestinations.read(
-                root, snapshot.directory("local_scratch_path", System.getProperty("java.io.tmpdir")), environment);
+                root, snapshot.directory(SnapshotKeys.SCRATCH_PATH), environment);
         SnapshotAgentConfig config = new SnapshotAgentConfig(
                 new BackupPlan(
                         interval(snapshot),
-                        snapshot.count("retain", 30),
+                        snapshot.get(SnapshotKeys.RETAIN),
                         destinations.isEmpty() ? defaultDestinations : destinations),
-                snapshot.flag("stale"),
-                root.text("datacenter", ""),
+                snapshot.get(SnapshotKeys.STALE),
+                root.get(SnapshotKeys.DATACENTER),
                 daemon(snapshot),
                 connection(root),
                 login(root.block("login")),
                 Settings.DEFAULTS
-                        .with(LogKeys.LEVEL, log.text("level", "INFO"))
-                        .with(LogKeys.ENABLE_SYSLOG, log.flag("enable_syslog"))
-                        .with(LogKeys.SYSLOG_FACILITY, log.text("syslog_facility", "LOCAL0")));
+                        .with(LogKeys.LEVEL, log.get(SnapshotKeys.LOG_LEVEL))
+                        .with(LogKeys.ENABLE_SYSLOG, log.get(SnapshotKeys.ENABLE_SYSLOG))
+                        .with(LogKeys.SYSLOG_FACILITY, log.get(SnapshotKeys.SYSLOG_FACILITY)));
         for (FreeFormBlock block : List.of(root, snapshot, log)) {
             block.requireKnownKeys();
         }
@@ -190,31 +192,30 @@ public record SnapshotAgentConfig(
     }
 
     private static Duration interval(FreeFormBlock snapshot) throws ConfigException {
-        Duration interval = snapshot.duration("interval", Duration.ofHours(1));
+        Duration interval = snapshot.get(SnapshotKeys.INTERVAL);
         if (!interval.isZero() && interval.compareTo(MIN_INTERVAL) < 0) {
-            throw snapshot.invalid(
-                    "interval",
+            throw snapshot.invalid(SnapshotKeys.INTERVAL,
                     "must be at least " + GoDuration.format(MIN_INTERVAL) + ", not " + GoDuration.format(interval));
         }
         return interval;
     }
 
     private static Daemon daemon(FreeFormBlock snapshot) throws ConfigException {
-        String lockKey = snapshot.text("lock_key", "consul-snapshot/lock");
+        String lockKey = snapshot.get(SnapshotKeys.LOCK_KEY);
         if (lockKey.startsWith("/")) {
-            throw snapshot.invalid("lock_key", "must not begin with a slash: " + GoQuote.quote(lockKey));
+            throw snapshot.invalid(SnapshotKeys.LOCK_KEY, "must not begin with a slash: " + GoQuote.quote(lockKey));
         }
         return new Daemon(
-                snapshot.text("service", "consul-snapshot"),
-                snapshot.duration("deregister_after", Duration.ofDays(3)),
+                snapshot.get(SnapshotKeys.SERVICE),
+                snapshot.get(SnapshotKeys.DEREGISTER_AFTER),
                 lockKey,
-                snapshot.count("max_failures", 3));
+                snapshot.get(SnapshotKeys.MAX_FAILURES));
     }
 
     private static Map<String, String> connection(FreeFormBlock root) throws ConfigException {
         Map<String, String> flags = new TreeMap<>();
-        for (Map.Entry<String, String> key : CONNECTION_FLAGS.entrySet()) {
-            String value = root.text(key.getKey(), "");
+        for (Map.Entry<Key<String>, String> key : CONNECTION_FLAGS.entrySet()) {
+            String value = root.get(key.getKey());
             if (!value.isEmpty()) {
                 flags.put(key.getValue(), value);
             }
@@ -224,15 +225,15 @@ public record SnapshotAgentConfig(
 
     private static Login login(FreeFormBlock block) throws ConfigException {
         Login login = new Login(
-                block.text("auth_method", ""),
-                block.text("bearer_token", ""),
-                block.text("bearer_token_file", ""),
+                block.get(SnapshotKeys.AUTH_METHOD),
+                block.get(SnapshotKeys.BEARER_TOKEN),
+                block.get(SnapshotKeys.BEARER_TOKEN_FILE),
                 block.block("meta").pairs());
         block.requireKnownKeys();
         if (!login.authMethod().isEmpty()
                 && login.bearerToken().isEmpty()
                 && login.bearerTokenFile().isEmpty()) {
-            throw block.invalid("auth_method", "requires bearer_token or bearer_token_file");
+            throw block.invalid(SnapshotKeys.AUTH_METHOD, "requires bearer_token or bearer_token_file");
         }
         return login;
     }

@@ -74,7 +74,8 @@ class KeyStatesTest {
         }
     }
 
-    private static final Pattern CONSTANT = Pattern.compile("\\b(\\w+Keys)\\.([A-Z_0-9]+)\\b");
+    /** Skips {@code SnapshotKeys}, whose fields are not agent settings. */
+    private static final Pattern CONSTANT = Pattern.compile("\\b(?!Snapshot)(\\w+Keys)\\.([A-Z_0-9]+)\\b");
 
     /** Declaring, validating or displaying a setting does not give it an effect. */
     private static final Pattern NO_EFFECT =
