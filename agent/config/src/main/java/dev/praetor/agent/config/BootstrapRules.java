@@ -5,21 +5,23 @@ import dev.praetor.agent.config.key.ServerKeys;
 import java.util.List;
 
 /** Validates {@code bootstrap} and {@code bootstrap_expect} (config.md 10.1 and 10.3). */
-record BootstrapRules(Settings settings, boolean dev, boolean server) {
+final class BootstrapRules {
 
-    void check(NodeConfig node, List<String> warnings) throws ConfigException {
+ private BootstrapRules() {}
+
+ static void check(Settings settings, NodeConfig node, List<String> warnings) throws ConfigException {
         int expect = node.bootstrapExpect();
         if (expect < 0) {
             throw new ConfigException(
                     "bootstrap_expect cannot be " + expect + ". Must be greater than or equal to zero");
         }
-        if (expect > 0 && dev) {
+        if (expect > 0 && node.devMode()) {
             throw new ConfigException("'bootstrap_expect > 0' not allowed in dev mode");
         }
-        if (node.bootstrap() && !server) {
+        if (node.bootstrap() && !node.server()) {
             throw new ConfigException("'bootstrap = true' requires 'server = true'");
         }
-        if (expect > 0 && !server) {
+        if (expect > 0 && !node.server()) {
             throw new ConfigException("'bootstrap_expect > 0' requires 'server = true'");
         }
         if (expect > 0 && node.bootstrap()) {

@@ -61,7 +61,7 @@ public final class ComparedSettings {
                 effective, overridden, List.copyOf(inherited.rejected().keySet()), agentlessSuspended);
     }
 
-    /** A long value ends with a digest of its redacted text, so that a difference in the rest still shows. */
+    /** Redacts a value. A long value is cut short and gets a digest, so that a difference in the omitted part shows. */
     private static String show(RuntimeConfig config, Key<?> key) {
         if (key.isSecret()) {
             return Secrets.HIDDEN;
@@ -83,8 +83,7 @@ public final class ComparedSettings {
             return config.node().datacenter();
         }
         if (key.equals(NodeKeys.PRIMARY_DATACENTER)) {
-            String primary = config.node().primaryDatacenter();
-            return primary.isEmpty() ? config.node().datacenter() : primary;
+            return config.node().primaryDatacenter();
         }
         if (key.equals(DnsKeys.DOMAIN)) {
             return config.get(DnsKeys.DOMAIN).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");

@@ -30,34 +30,32 @@ final class ConfigBuilder {
     private final Settings settings;
     private final ConfigSources sources;
     private final HostAddresses host;
-    private final AddressTemplate template;
     private final List<String> warnings;
     private final List<String> collected = new ArrayList<>();
-    private final boolean dev;
-    private final boolean server;
-    private List<ConfigEntry> bootstrapEntries = List.of();
+    
 
     ConfigBuilder(Settings settings, ConfigSources sources, HostAddresses host, List<String> warnings) {
         this.settings = settings;
         this.sources = sources;
         this.host = host;
-        this.template = new AddressTemplate(host);
         this.warnings = warnings;
-        this.dev = sources.devMode();
-        this.server = settings.get(NodeKeys.SERVER);
     }
 
     RuntimeConfig build() throws ConfigException {
-        CollectedRules rules = new CollectedRules(settings, collected);
+        AddressTemplate template = new AddressTemplate(host);
+CollectedRules rules = new CollectedRules(settings, collected);
         rules.checkServiceTtls();
         DefinitionRules definitions = new DefinitionRules(settings, collected);
         definitions.collect();
         NetworkConfig network = new NetworkBuilder(settings, host, template, collected, warnings).build();
         RemoteAddresses remote = RemoteAddresses.of(settings, template, collected);
-        checkEarlyRules();
-        rules.check();
+        checkRaftMultiplier();
+MeshRules.checkEarly(settings);
+List<ConfigEntry> bootstrapEntries = BootstrapEntryRules.read(settings.get(MeshKeys.BOOTSTRAP_ENTRIES), warnings);
+checkEarlyRules();
+rules.check();
         TelemetryRules.check(settings, warnings);
-        if (!server && settings.getOrDefault(RpcKeys.ENABLE_STREAMING, false)) {
+        if (!settings.get(NodeKeys.SERVER) && settings.getOrDefault(RpcKeys.ENABLE_STREAMING, false)) {
             warnings.add("rpc.enable_streaming = true has no effect when not running in server mode");
         }
         warnAboutAddresses(EnrollmentKeys.AUTO_ENCRYPT_IP_SAN, "AutoEncrypt.IPSAN");
@@ -78,7 +76,7 @@ final class ConfigBuilder {
                 settings,
                 warnings,
                 UnimplementedSettings.warnings(settings));
-        new ValidationRules(settings, dev, server, warnings).check(config);
+        new ValidationRules(settings, warnings).check(config);
         NetworkBuilder.checkConflicts(network);
         if (!collected.isEmpty()) {
             throw new ConfigException(Errors.list(collected));
@@ -86,19 +84,20 @@ final class ConfigBuilder {
         warnAboutInsecureSettings(config);
         definitions.check();
         MeshRules.checkProvider(settings, config.node());
-        new RoleRules(settings, server).check(config);
+        RoleRules.check(config);
         return config;
     }
 
-    /** Checks the rules that Consul checks while reading the settings, in the same order. */
-    private void checkEarlyRules() throws ConfigException {
+    private void checkRaftMultiplier() throws ConfigException {
         int multiplier = settings.get(ServerKeys.RAFT_MULTIPLIER);
         if (multiplier < 1 || multiplier > 10) {
             throw new ConfigException(
                     "performance.raft_multiplier cannot be " + multiplier + ". Must be between 1 and 10");
-        }
-        MeshRules.checkEarly(settings);
-        bootstrapEntries = BootstrapEntryRules.read(settings.get(MeshKeys.BOOTSTRAP_ENTRIES), warnings);
+}
+}
+
+/** Checks the rules that Consul checks while reading the settings, in the same order. */
+private void checkEarlyRules() throws ConfigException {
         checkAllowedCidrs(GossipKeys.SERF_LAN_ALLOWED_CIDRS);
         checkAllowedCidrs(GossipKeys.SERF_WAN_ALLOWED_CIDRS);
         TlsBuilder.checkLocations(settings);
@@ -177,9 +176,7 @@ final class ConfigBuilder {
                 network.taggedAddresses(settings.get(NetworkKeys.TAGGED_ADDRESSES)),
                 locality(),
                 dataDirectory(),
-                dev,
-                server,
-                bootstrap,
+                sources.devMode(), settings.get(NodeKeys.SERVER), bootstrap,
                 expect);
     }
 

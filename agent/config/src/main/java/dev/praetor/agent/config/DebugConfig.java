@@ -56,7 +56,10 @@ public final class DebugConfig {
         tree.put(path, value);
     }
 
-    /** For a few absent settings, Consul shows a value other than Praetor's default. The resource has those values. */
+    /**
+     * Adds each setting to the fields that it declares. For a few settings, Consul shows another default than Praetor
+     * uses. {@code debug-config.json} holds Consul's value, which stays unless the setting is configured.
+     */
     private void declaredFields() {
         for (Key<?> key : AllKeys.current()) {
             for (String field : key.debugFields()) {

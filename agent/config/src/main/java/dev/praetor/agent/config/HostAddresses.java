@@ -27,14 +27,7 @@ public record HostAddresses(LocalHost machine) {
         if (found.isEmpty() && activeAddresses().stream().allMatch(HostAddresses::isLoopback)) {
             found = matching(each -> each.subnet().inetAddress() instanceof Inet4Address);
         }
-        if (found.isEmpty()) {
-            throw new ConfigException("No private IPv4 address found");
-        }
-        if (found.size() > 1) {
-            throw new ConfigException(
-                    "Multiple private IPv4 addresses found. Please configure one with 'bind' and/or 'advertise'.");
-        }
-        return found.getFirst();
+        return only(found, "private IPv4");
     }
 
     /**
@@ -43,13 +36,15 @@ public record HostAddresses(LocalHost machine) {
      * @throws ConfigException when there is none or more than one
      */
     String onlyPublicIpv6() throws ConfigException {
-        List<String> found = matching(HostAddresses::isPublic6);
+        return only(matching(HostAddresses::isPublic6), "public IPv6");
+    }
+
+    private static String only(List<String> found, String kind) throws ConfigException {
         if (found.isEmpty()) {
-            throw new ConfigException("No public IPv6 address found");
+            throw new ConfigException("No " + kind + " address found");
         }
         if (found.size() > 1) {
-            throw new ConfigException(
-                    "Multiple public IPv6 addresses found. Please configure one with 'bind' and/or 'advertise'.");
+            throw new ConfigException("Multiple " + kind + " addresses found. Please configure one with 'bind' and/or 'advertise'.");
         }
         return found.getFirst();
     }

@@ -159,8 +159,9 @@ final class NetworkBuilder {
     }
 
     /**
-     * If the host has no single address, one that is configured for the bound family applies. Consul fails there, but
-     * earlier releases started with such a file.
+     * Detects the address to advertise for a wildcard bind address. If the host has none or several, falls back to
+     * {@code advertise_addr_ipv4} or {@code advertise_addr_ipv6}. Consul fails in that case, but earlier Praetor releases
+     * started with such a configuration.
      */
     private String detectAdvertiseAddress(String bind, Map<String, String> byFamily) throws ConfigException {
         if (!Ip.isAny(bind)) {
@@ -218,31 +219,28 @@ final class NetworkBuilder {
     /** Rejects listeners that share an address and port. */
     static void checkConflicts(NetworkConfig network) throws ConfigException {
         NetworkConfig.Ports ports = network.ports();
-        List<String> used = new ArrayList<>();
-        List<String> owners = new ArrayList<>();
+        Map<String, String> owners = new TreeMap<>();
         for (String address : network.dns()) {
-            claim(used, owners, address + ":" + ports.dns(), "DNS");
+            claim(owners, address + ":" + ports.dns(), "DNS");
         }
         for (String address : network.http()) {
-            claim(used, owners, address.startsWith("unix://") ? address : address + ":" + ports.http(), "HTTP");
+            claim(owners, address.startsWith("unix://") ? address : address + ":" + ports.http(), "HTTP");
         }
         for (String address : network.https()) {
-            claim(used, owners, address.startsWith("unix://") ? address : address + ":" + ports.https(), "HTTPS");
+            claim(owners, address.startsWith("unix://") ? address : address + ":" + ports.https(), "HTTPS");
         }
-        claim(used, owners, network.advertise() + ":" + ports.server(), "RPC Advertise");
-        claim(used, owners, network.advertise() + ":" + ports.serfLan(), "Serf Advertise LAN");
+        claim(owners, network.advertise() + ":" + ports.server(), "RPC Advertise");
+        claim(owners, network.advertise() + ":" + ports.serfLan(), "Serf Advertise LAN");
         if (ports.serfWan() > 0) {
-            claim(used, owners, network.advertiseWan() + ":" + ports.serfWan(), "Serf Advertise WAN");
+            claim(owners, network.advertiseWan() + ":" + ports.serfWan(), "Serf Advertise WAN");
         }
     }
 
-    private static void claim(List<String> used, List<String> owners, String address, String owner)
+    private static void claim(Map<String, String> owners, String address, String owner)
             throws ConfigException {
-        int index = used.indexOf(address);
-        if (index >= 0 && !(owner.equals("RPC Advertise") && owners.get(index).startsWith("H"))) {
-            throw new ConfigException(owner + " address " + address + " already configured for " + owners.get(index));
-        }
-        used.add(address);
-        owners.add(owner);
+        String first = owners.putIfAbsent(address, owner);
+if (first != null && !(owner.equals("RPC Advertise") && first.startsWith("HTTP"))) {
+throw new ConfigException(owner + " address " + address + " already configured for " + first);
+}
     }
 }

@@ -51,7 +51,10 @@ public final class RestartSettings {
                 .sorted(Comparator.comparing(Key::name));
     }
 
-    /** Without a saved keyring, every start reads {@code encrypt}. */
+    /**
+     * Returns whether a setting only gave the cluster its initial value, so that a restart would not apply a change.
+     * That is true of {@code encrypt} only if the agent has saved a keyring; otherwise every start reads it again.
+     */
     private static boolean isSeed(Key<?> key, RuntimeConfig started) {
         Settings settings = started.settings();
         boolean hasKeyring =

@@ -148,19 +148,22 @@ final class SourceDecoder {
             case INT -> integer(scalar(raw), path);
             case UINT -> unsigned(scalar(raw), path);
             case FLOAT -> decimal(scalar(raw), path);
-            case STRINGS -> strings(raw, path);
-            case INTS -> integers(raw, path);
-            case MAP -> stringMap(raw, path);
-            case LISTS -> lists(raw, path);
-            case ANYTHINGS -> freeFormList(raw, path, FreeFormValues::map);
-            case ENTRIES -> freeFormList(raw, path, fields -> fields);
+            case STRINGS -> list(raw, path, "", this::string);
+case INTS -> list(raw, path, 0L, this::integer);
+case MAP -> map(raw, path, "", this::string);
+case LISTS -> map(raw, path, List.of(), (item, at) -> list(item, at, "", this::string));
+case ANYTHINGS -> list(raw, path, null, (item, at) -> freeForm(item, at, FreeFormValues::map));
+case ENTRIES -> list(raw, path, null, (item, at) -> freeForm(item, at, fields -> fields));
             case OBJECT -> path.equals("audit") ? audit(key, raw) : nested(key, raw, path);
-            case OBJECTS -> objects(key, raw, path);
+            case OBJECTS -> list(raw, path, null, (item, at) -> nested(key, item, at));
             case OBJECT_MAP -> objectMap(key, raw, path);
         };
     }
 
-    /** Earlier releases started with anything in this block, so its invalid settings are dropped with a warning. */
+    /**
+     * Drops invalid audit settings with a warning. Earlier releases accepted anything in this block, so rejecting them
+     * would stop an agent that has just been upgraded.
+     */
     private @Nullable Object audit(KeyTable.Entry key, Object raw) {
         if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
             return notMap(key.name(), unwrap(raw));
@@ -203,23 +206,6 @@ final class SourceDecoder {
         return null;
     }
 
-    private @Nullable Object objects(KeyTable.Entry key, Object raw, String path) {
-        if (!(raw instanceof List<?> items)) {
-            return notList(path, raw);
-        }
-        List<Object> out = new ArrayList<>();
-        for (int i = 0; i < items.size(); i++) {
-            Object item = items.get(i);
-            if (item == null) {
-                continue;
-            }
-            Object decoded = nested(key, item, path + "[" + i + "]");
-            if (decoded != null) {
-                out.add(decoded);
-            }
-        }
-        return out;
-    }
 
     private @Nullable Object objectMap(KeyTable.Entry key, Object raw, String path) {
         // Consul rejects repeated labeled blocks, but they are the natural way to write several audit sinks.
@@ -229,19 +215,8 @@ final class SourceDecoder {
                 merged = Merge.of(merged, Settings.mapOf(block == null ? null : objectMap(key, block, path)));
             }
             return merged;
-        }
-        if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
-            return notMap(path, unwrap(raw));
-        }
-        Map<String, Object> out = new LinkedHashMap<>();
-        for (Map.Entry<?, ?> field : fields.entrySet()) {
-            Object content = field.getValue();
-            Object decoded = content == null ? null : nested(key, content, path + "[" + field.getKey() + "]");
-            if (decoded != null) {
-                out.put(String.valueOf(field.getKey()), decoded);
-            }
-        }
-        return out;
+}
+return map(raw, path, null, (item, at) -> nested(key, item, at));
     }
 
     private @Nullable Object string(Object raw, String path) {
@@ -278,14 +253,26 @@ final class SourceDecoder {
         return unwrap(raw) instanceof Map<?, ?> fields ? convert.apply(fields) : notMap(path, unwrap(raw));
     }
 
-    private @Nullable Object freeFormList(Object raw, String path, UnaryOperator<Map<?, ?>> convert) {
+
+
+
+
+
+    /** Decodes one element of a list or map. Returns {@code null} after recording an error. */
+    private interface Element {
+        @Nullable Object decode(Object raw, String path);
+    }
+
+    /** @param ifNull replaces a null element; {@code null} drops it */
+    private @Nullable Object list(Object raw, String path, @Nullable Object ifNull, Element element) {
         if (!(raw instanceof List<?> items)) {
-            return notList(path, raw);
+            wrongTypes.add("'" + path + "': source data must be an array or slice, got " + FreeFormValues.kind(raw));
+            return null;
         }
         List<Object> out = new ArrayList<>();
         for (int i = 0; i < items.size(); i++) {
             Object item = items.get(i);
-            Object decoded = item == null ? null : freeForm(item, path + "[" + i + "]", convert);
+            Object decoded = item == null ? ifNull : element.decode(item, path + "[" + i + "]");
             if (decoded != null) {
                 out.add(decoded);
             }
@@ -293,69 +280,19 @@ final class SourceDecoder {
         return out;
     }
 
-    private @Nullable Object strings(Object raw, String path) {
-        if (!(raw instanceof List<?> list)) {
-            return notList(path, raw);
-        }
-        List<Object> out = new ArrayList<>();
-        for (int i = 0; i < list.size(); i++) {
-            Object item = list.get(i);
-            Object text = item == null ? "" : string(item, path + "[" + i + "]");
-            if (text != null) {
-                out.add(text);
-            }
-        }
-        return out;
-    }
-
-    private @Nullable Object integers(Object raw, String path) {
-        if (!(raw instanceof List<?> list)) {
-            return notList(path, raw);
-        }
-        List<Object> out = new ArrayList<>();
-        for (int i = 0; i < list.size(); i++) {
-            Object item = list.get(i);
-            Object number = item == null ? (Object) 0L : integer(item, path + "[" + i + "]");
-            if (number != null) {
-                out.add(number);
-            }
-        }
-        return out;
-    }
-
-    private @Nullable Object stringMap(Object raw, String path) {
+    /** @param ifNull replaces a null value; {@code null} drops its entry */
+    private @Nullable Object map(Object raw, String path, @Nullable Object ifNull, Element element) {
         if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
             return notMap(path, unwrap(raw));
         }
         Map<String, Object> out = new LinkedHashMap<>();
-        for (Map.Entry<?, ?> field : fields.entrySet()) {
-            Object content = field.getValue();
-            Object text = content == null ? "" : string(content, path + "[" + field.getKey() + "]");
-            if (text != null) {
-                out.put(String.valueOf(field.getKey()), text);
+        fields.forEach((name, content) -> {
+            Object decoded = content == null ? ifNull : element.decode(content, path + "[" + name + "]");
+            if (decoded != null) {
+                out.put(String.valueOf(name), decoded);
             }
-        }
+        });
         return out;
-    }
-
-    private @Nullable Object lists(Object raw, String path) {
-        if (!(unwrap(raw) instanceof Map<?, ?> fields)) {
-            return notMap(path, unwrap(raw));
-        }
-        Map<String, Object> out = new LinkedHashMap<>();
-        for (Map.Entry<?, ?> field : fields.entrySet()) {
-            Object content = field.getValue();
-            Object strings = content == null ? List.of() : strings(content, path + "[" + field.getKey() + "]");
-            if (strings != null) {
-                out.put(String.valueOf(field.getKey()), strings);
-            }
-        }
-        return out;
-    }
-
-    private @Nullable Object notList(String path, Object raw) {
-        wrongTypes.add("'" + path + "': source data must be an array or slice, got " + FreeFormValues.kind(raw));
-        return null;
     }
 
     private @Nullable Object typeError(String path, String expected, Object raw) {

@@ -21,14 +21,10 @@ import java.util.List;
 final class ValidationRules {
 
     private final Settings settings;
-    private final boolean dev;
-    private final boolean server;
     private final List<String> warnings;
 
-    ValidationRules(Settings settings, boolean dev, boolean server, List<String> warnings) {
+    ValidationRules(Settings settings,  List<String> warnings) {
         this.settings = settings;
-        this.dev = dev;
-        this.server = server;
         this.warnings = warnings;
     }
 
@@ -37,7 +33,7 @@ final class ValidationRules {
         NodeNameRules.warn(node, warnings);
         checkName(NodeKeys.DATACENTER, node.datacenter());
         String directory = settings.get(NodeKeys.DATA_DIR);
-        if (directory.isEmpty() && !dev) {
+        if (directory.isEmpty() && !node.devMode()) {
             throw new ConfigException("data_dir cannot be empty");
         }
         UiRules.check(config.ui());
@@ -50,14 +46,14 @@ final class ValidationRules {
             throw new ConfigException("Network segments are not supported in this version of Consul");
         }
         checkDns(config, node);
-        new BootstrapRules(settings, dev, server).check(node, warnings);
+        BootstrapRules.check(settings, node, warnings);
         if (config.get(ServiceKeys.CHECK_OUTPUT_MAX_SIZE) < 1) {
             throw new ConfigException(
                     "check_output_max_size must be positive. To store no output, set" + " discard_check_output = true");
         }
         checkNotNegative(ServerKeys.MAX_TRAILING_LOGS);
         checkName(NodeKeys.PRIMARY_DATACENTER, node.primaryDatacenter());
-        if (config.ui().enabled() && !dev && !config.ui().directory().isEmpty()) {
+        if (config.ui().enabled() && !node.devMode() && !config.ui().directory().isEmpty()) {
             throw new ConfigException(UiRules.BOTH);
         }
         checkNotNegative(DnsKeys.UDP_ANSWER_LIMIT);
@@ -73,7 +69,7 @@ final class ValidationRules {
         MeshRules.check(settings, node, config.remote());
         AgentlessConfig.validate(config);
         AuditConfig.of(settings, warnings::add);
-        if (server) {
+        if (node.server()) {
             CleanupConfig.validate(settings);
             checkLogStore();
             HistoryConfig.validate(settings);

@@ -89,7 +89,7 @@ public final class ConfiguredDefinitions {
 
     private static <T> T decode(Map<String, ?> tree, Codec<T> codec) {
         JsonWriter out = new JsonWriter();
-        out.any(renameKeys(tree));
+        out.any(renameKeys(tree, false));
         try {
             return JsonReader.decode(out.toByteArray(), codec, JsonMode.STRICT);
         } catch (JsonException cause) {
@@ -107,20 +107,24 @@ public final class ConfiguredDefinitions {
         return changed;
     }
 
-    /** Converts struct keys to Go field names, except for case, which the decoder ignores. */
-    private static @Nullable Object renameKeys(@Nullable Object tree) {
+    /**
+     * Converts struct keys to Go field names, except for case, which the decoder ignores.
+     *
+     * @param opaque whether the keys are user-defined, and so stay unchanged
+     */
+    private static @Nullable Object renameKeys(@Nullable Object tree, boolean opaque) {
         return switch (tree) {
             case Map<?, ?> map -> {
                 Map<String, @Nullable Object> changed = new LinkedHashMap<>();
                 map.forEach((key, value) -> {
                     String name = String.valueOf(key);
-                    changed.put(name.replace("_", ""), convertValue(name, value));
+                    changed.put(opaque ? name : name.replace("_", ""), opaque ? renameKeys(value, true) : convertValue(name, value));
                 });
                 yield changed;
             }
             case List<?> list -> {
                 List<@Nullable Object> changed = new ArrayList<>();
-                list.forEach(item -> changed.add(renameKeys(item)));
+                list.forEach(item -> changed.add(renameKeys(item, opaque)));
                 yield changed;
             }
             case JsonNumber number -> number(number.text());
@@ -137,31 +141,12 @@ public final class ConfiguredDefinitions {
     }
 
     private static @Nullable Object convertValue(String key, @Nullable Object value) {
-        if (OPAQUE.contains(key)) {
-            return convertOpaque(value);
-        }
         if (STRUCT_MAPS.contains(key) && value instanceof Map<?, ?> map) {
             Map<Object, @Nullable Object> changed = new LinkedHashMap<>();
-            map.forEach((name, item) -> changed.put(name, renameKeys(item)));
+            map.forEach((name, item) -> changed.put(name, renameKeys(item, false)));
             return changed;
         }
-        return renameKeys(value);
+        return renameKeys(value, OPAQUE.contains(key));
     }
 
-    /** Converts values but leaves the keys unchanged. */
-    private static @Nullable Object convertOpaque(@Nullable Object tree) {
-        return switch (tree) {
-            case Map<?, ?> map -> {
-                Map<String, @Nullable Object> changed = new LinkedHashMap<>();
-                map.forEach((key, value) -> changed.put(String.valueOf(key), convertOpaque(value)));
-                yield changed;
-            }
-            case List<?> list -> {
-                List<@Nullable Object> changed = new ArrayList<>();
-                list.forEach(item -> changed.add(convertOpaque(item)));
-                yield changed;
-            }
-            case null, default -> renameKeys(tree);
-        };
-    }
 }

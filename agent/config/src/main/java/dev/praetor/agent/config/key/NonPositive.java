@@ -1,8 +1,8 @@
 package dev.praetor.agent.config.key;
 
 /**
- * What a duration of zero or less means for a setting. A timer that gets such a value unprepared fires in a busy loop,
- * so a setting with a positive default rejects it unless the declaration says otherwise.
+ * What a duration of zero or less means for a setting. A periodic timer with such an interval would fire in a busy loop,
+ * so a setting with a positive default rejects these values unless its declaration says otherwise.
  */
 public enum NonPositive {
     /** Zero and negative values are errors. */
@@ -13,6 +13,6 @@ public enum NonPositive {
     ZERO,
     /** Zero and negative values are read as the default. */
     DEFAULT,
-    /** The value reaches no timer, and is read as written. */
+    /** The value is read as written, which is safe only if it is never used for a timer. */
     UNCHANGED
 }
