@@ -22,17 +22,7 @@ final class Addresses {
     /** Returns a node's IP address or host name. */
     static String of(Node node, int type) {
         Map<String, String> tagged = node.taggedAddresses();
-        String preferred = tagged == null
-                ? null
-                : switch (type) {
-                    case RecordTypes.A -> tagged.get(LAN_IPV4);
-                    case RecordTypes.AAAA -> tagged.get(LAN_IPV6);
-                    default -> {
-                        String ipv6 = tagged.get(LAN_IPV6);
-                        yield ipv6 == null || ipv6.isEmpty() ? tagged.get(LAN_IPV4) : ipv6;
-                    }
-                };
-        return preferred == null || preferred.isEmpty() ? node.address() : preferred;
+        return tagged == null ? node.address() : preferred(type, tagged.get(LAN_IPV4), tagged.get(LAN_IPV6), node.address());
     }
 
     /**
@@ -46,23 +36,22 @@ final class Addresses {
             return null;
         }
         Map<String, ServiceAddress> tagged = service.taggedAddresses();
-        String preferred = tagged == null
-                ? null
-                : switch (type) {
-                    case RecordTypes.A -> address(tagged, LAN_IPV4);
-                    case RecordTypes.AAAA -> address(tagged, LAN_IPV6);
-                    default -> {
-                        String ipv6 = address(tagged, LAN_IPV6);
-                        yield ipv6 == null ? address(tagged, LAN_IPV4) : ipv6;
-                    }
-                };
-        String address = preferred == null ? service.address() : preferred;
+        String address = tagged == null ? service.address() : preferred(type, address(tagged, LAN_IPV4), address(tagged, LAN_IPV6), service.address());
         String name = address.endsWith(".") ? address.substring(0, address.length() - 1) : address;
         return address.isEmpty() || name.equals(requested) ? null : address;
     }
 
     private static @Nullable String address(Map<String, ServiceAddress> tagged, String tag) {
         ServiceAddress address = tagged.get(tag);
-        return address == null || address.address().isEmpty() ? null : address.address();
+        return address == null ? null : address.address();
+    }
+
+    private static String preferred(int type, @Nullable String ipv4, @Nullable String ipv6, String untagged) {
+        String tagged = switch (type) {
+            case RecordTypes.A -> ipv4;
+            case RecordTypes.AAAA -> ipv6;
+            default -> ipv6 == null || ipv6.isEmpty() ? ipv4 : ipv6;
+        };
+        return tagged == null || tagged.isEmpty() ? untagged : tagged;
     }
 }

@@ -36,26 +36,21 @@ public record Draft(
 
     /** Creates an empty authoritative response. */
     public static Draft of(int responseCode) {
-        return new Draft(
-                responseCode, true, false, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        return empty(responseCode, true, false);
     }
 
     /** Creates an empty non-authoritative response. */
     public static Draft nonAuthoritative(int responseCode) {
-        return new Draft(
-                responseCode, false, false, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        return empty(responseCode, false, false);
     }
 
     /** Creates a response whose answers will be shuffled. */
     static Draft inAnyOrder() {
-        return new Draft(
-                ResponseCodes.NO_ERROR,
-                true,
-                true,
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>());
+        return empty(ResponseCodes.NO_ERROR, true, true);
+    }
+
+    private static Draft empty(int code, boolean authoritative, boolean shuffled) {
+        return new Draft(code, authoritative, shuffled, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     /** Returns this response with a fixed answer order. */

@@ -33,7 +33,7 @@ public sealed interface Lookup {
             this(name, tag, datacenter, connect, canonical, false);
         }
 
-        /** Such names are not canonical, because callers can make up any number of them. */
+        /** Selects a named port. The response is not cached, because a client can query any number of port names. */
         Service withPort(String portName) {
             return new Service(name, tag, datacenter, connect, false, ingress, peer, portName);
         }

@@ -131,7 +131,10 @@ public final class ServiceAnswers {
                 : addresses(question, ttl, instances, random);
     }
 
-    /** Version 0.4.0 stored cluster-owned instances without an address. Clients would connect to themselves. */
+    /**
+     * Returns whether an instance has only the placeholder address of the servers' shared node. Version 0.4.0 accepted
+     * such instances. They are omitted, because a client that dialed the placeholder would connect to itself.
+     */
     private static boolean lacksAddress(CheckServiceNode instance, DnsQuestion question) {
         return Agentless.isNode(Objects.requireNonNull(instance.node()).node())
                 && Agentless.ADDRESS.equals(addressOf(instance, question.type(), textOf(question.name())));

@@ -2,6 +2,7 @@ package dev.praetor.agent.dns.edge;
 
 import dev.praetor.base.socket.SleepingEventLoopGroup;
 import dev.praetor.base.time.Clock;
+import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -161,6 +162,10 @@ final class DnsListener implements AutoCloseable {
         if (wildcard) {
             bootstrap.option(EpollChannelOption.IP_RECVORIGDSTADDR, true);
         }
+        return bind(bootstrap, address);
+    }
+
+    private InetSocketAddress bind(AbstractBootstrap<?, ?> bootstrap, InetSocketAddress address) throws IOException {
         try {
             Channel channel = bootstrap.bind(address).sync().channel();
             channels.add(channel);
@@ -228,16 +233,7 @@ final class DnsListener implements AutoCloseable {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(32 * 1024, 128 * 1024))
                 .childHandler(new Acceptor());
-        try {
-            Channel channel = bootstrap.bind(address).sync().channel();
-            channels.add(channel);
-            return (InetSocketAddress) channel.localAddress();
-        } catch (InterruptedException cause) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while binding " + address, cause);
-        } catch (Exception cause) {
-            throw new IOException(cause.getMessage(), cause);
-        }
+        return bind(bootstrap, address);
     }
 
     /** Sets up an accepted connection, or closes it if the limit is reached. */

@@ -1,5 +1,6 @@
 package dev.praetor.agent.dns.edge;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.base.metrics.Metrics;
@@ -28,7 +29,10 @@ public final class DnsServer implements AutoCloseable {
     private final DnsListener listener = new DnsListener();
     private final Upstream upstream = listener.upstream();
     private final SecureRandom random = new SecureRandom();
-    private int generation;
+    
+@GuardedBy("this")
+private int generation;
+
     private volatile @Nullable Resolver resolver;
     private volatile @Nullable Function<Supplier<String>, Resolver> resolvers;
 

@@ -1,5 +1,6 @@
 package dev.praetor.agent.dns.edge;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -36,10 +37,12 @@ final class Ipv6Sockets {
     private final Function<InetSocketAddress, List<ChannelFuture>> opener;
     private final AtomicLong nextScanNanos = new AtomicLong(System.nanoTime());
 
-    /** By address text, which includes the scope of link-local addresses. Guarded by this object's lock. */
+    /** By address text, which includes the scope of link-local addresses. */
+@GuardedBy("this")
     private final Map<String, List<ChannelFuture>> sockets = new HashMap<>();
 
-    private boolean closed;
+    @GuardedBy("this")
+private boolean closed;
 
     /** Opens no sockets yet; {@code opener} binds one socket per event loop. */
     Ipv6Sockets(

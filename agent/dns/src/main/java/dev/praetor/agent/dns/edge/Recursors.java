@@ -2,7 +2,6 @@ package dev.praetor.agent.dns.edge;
 
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.answer.Draft;
-import dev.praetor.agent.dns.answer.Template;
 import dev.praetor.agent.dns.message.DnsName;
 import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.Flags;
@@ -11,10 +10,10 @@ import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.ResponseCodes;
 import dev.praetor.agent.dns.message.ResponseReader;
-import dev.praetor.agent.dns.message.UnwritableException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,25 +59,11 @@ final class Recursors {
         if (!isConfigured()) {
             return localResponse(query.question(), ResponseCodes.REFUSED);
         }
-        PendingReply<Resolved> reply = new PendingReply<>();
-        query(query, tcp).whenDone(outcome -> {
-            if (outcome instanceof Outcome.Success<byte[]>(byte[] message)) {
-                reply.succeed(new Resolved.Relayed(message));
-                return;
-            }
-            localResponse(query.question(), ResponseCodes.SERVER_FAILURE).whenDone(reply::complete);
-        });
-        return reply;
+        return query(query, tcp).<Resolved>map(Resolved.Relayed::new).otherwise(_ -> localResponse(query.question(), ResponseCodes.SERVER_FAILURE));
     }
 
     private Reply<Resolved> localResponse(DnsQuestion question, int responseCode) {
-        Resolved.DraftSupplier draftSupplier = () -> Draft.nonAuthoritative(responseCode);
-        try {
-            return Reply.of(new Resolved.Local(
-                    Template.of(question, draftSupplier.draft(), settings.compress()), draftSupplier));
-        } catch (UnwritableException e) {
-            return Reply.failed(e);
-        }
+        return Resolved.encode(question, () -> Draft.nonAuthoritative(responseCode), settings.compress());
     }
 
     /** Resolves a host name. Returns no records if there are no recursors or all fail. */
@@ -87,21 +72,13 @@ final class Recursors {
             return Reply.of(List.of());
         }
         DnsQuestion question = new DnsQuestion(name, type, RecordTypes.CLASS_IN);
-        PendingReply<List<ResourceRecord>> reply = new PendingReply<>();
-        query(new Query(0, Flags.RECURSION_DESIRED, question, null), false).whenDone(outcome -> {
-            if (outcome instanceof Outcome.Success<byte[]>(byte[] message)) {
-                reply.succeed(ResponseReader.answers(message));
-                return;
-            }
-            reply.succeed(List.of());
-        });
-        return reply;
+        return query(new Query(0, Flags.RECURSION_DESIRED, question, null), false).map(ResponseReader::answers).otherwise(_ -> Reply.of(List.of()));
     }
 
     private Reply<byte[]> query(Query query, boolean tcp) {
         if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
             inFlight.decrementAndGet();
-            return Reply.failed(new java.io.IOException("too many concurrent recursive queries"));
+            return Reply.failed(new IOException("too many concurrent recursive queries"));
         }
         List<InetSocketAddress> servers = new ArrayList<>(settings.recursion().servers());
         if (settings.recursion().random()) {
@@ -120,7 +97,7 @@ final class Recursors {
             log.atError()
                     .addKeyValue("question", query.question().name().toString())
                     .log("all resolvers failed for question");
-            return Reply.failed(new java.io.IOException("all resolvers failed"));
+            return Reply.failed(new IOException("all resolvers failed"));
         }
         InetSocketAddress server = servers.get(next);
         int id = random.nextInt(0x10000);

@@ -2,10 +2,21 @@ package dev.praetor.agent.dns.edge;
 
 import dev.praetor.agent.dns.answer.Draft;
 import dev.praetor.agent.dns.answer.Template;
+import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.UnwritableException;
+import dev.praetor.base.reply.Reply;
 
 /** The result of resolving a query. */
 sealed interface Resolved {
+
+    /** Builds and encodes a local response. Fails if a record cannot be encoded. */
+    static Reply<Resolved> encode(DnsQuestion question, DraftSupplier draftSupplier, boolean compress) {
+        try {
+            return Reply.of(new Local(Template.of(question, draftSupplier.draft(), compress), draftSupplier));
+        } catch (UnwritableException e) {
+            return Reply.failed(e);
+        }
+    }
 
     /**
      * A locally built response.

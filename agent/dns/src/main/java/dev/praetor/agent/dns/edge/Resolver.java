@@ -266,12 +266,7 @@ final class Resolver {
 
     /** Builds an uncached response that has no aliases to resolve. */
     private Reply<Resolved> uncached(DnsQuestion question, Resolved.DraftSupplier draftSupplier) {
-        try {
-            return Reply.of(new Resolved.Local(
-                    Template.of(question, draftSupplier.draft(), settings.compress()), draftSupplier));
-        } catch (UnwritableException e) {
-            return Reply.failed(e);
-        }
+        return Resolved.encode(question, draftSupplier, settings.compress());
     }
 
     /**

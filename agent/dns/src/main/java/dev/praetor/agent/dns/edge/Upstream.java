@@ -7,12 +7,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.socket.Dial;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.FixedRecvByteBufAllocator;
@@ -48,7 +48,7 @@ final class Upstream {
         Bootstrap bootstrap = new Bootstrap()
                 .group(group)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .handler(new QueryInitializer(reply, question, id, tcp));
+                .handler(new ResponseHandler(reply, question, id, tcp));
         if (tcp) {
             // Rely on the deadline below instead.
             bootstrap.channel(transport.stream()).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0);
@@ -95,15 +95,16 @@ final class Upstream {
         channel.close();
     }
 
-    /** Handles the socket of one query. */
-    private static final class QueryInitializer extends ChannelInitializer<Channel> {
+    /** Waits for the response on the socket of one query. */
+    @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
+    private static final class ResponseHandler extends SimpleChannelInboundHandler<Object> {
 
         private final PendingReply<byte[]> reply;
         private final DnsQuestion question;
         private final int id;
         private final boolean tcp;
 
-        private QueryInitializer(PendingReply<byte[]> reply, DnsQuestion question, int id, boolean tcp) {
+        private ResponseHandler(PendingReply<byte[]> reply, DnsQuestion question, int id, boolean tcp) {
             this.reply = reply;
             this.question = question;
             this.id = id;
@@ -111,53 +112,28 @@ final class Upstream {
         }
 
         @Override
-        protected void initChannel(Channel channel) {
+        public void handlerAdded(ChannelHandlerContext context) {
             if (tcp) {
-                channel.pipeline()
-                        .addLast(new LengthFieldBasedFrameDecoder(MAX_BYTES + 2, 0, 2, 0, 2), new TcpHandler());
-                return;
+                context.pipeline().addFirst(new LengthFieldBasedFrameDecoder(MAX_BYTES + 2, 0, 2, 0, 2));
             }
-            channel.pipeline().addLast(new UdpHandler());
         }
 
-        private void received(Channel channel, ByteBuf content) {
-            byte[] bytes = new byte[content.readableBytes()];
-            content.readBytes(bytes);
-            if (ResponseReader.responseCode(bytes, id, question) >= 0) {
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, Object message) {
+            byte[] bytes = ByteBufUtil.getBytes(message instanceof DatagramPacket packet ? packet.content() : (ByteBuf) message);
+            boolean matches = ResponseReader.responseCode(bytes, id, question) >= 0;
+            if (matches) {
                 reply.succeed(bytes);
-                close(channel);
+            }
+            // Only the server can write to a TCP connection, so no valid response will follow an invalid one.
+            if (matches || tcp) {
+                context.close();
             }
         }
 
-        @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
-        private static void close(Channel channel) {
-            channel.close();
-        }
-
-        private final class TcpHandler extends SimpleChannelInboundHandler<ByteBuf> {
-            @Override
-            protected void channelRead0(ChannelHandlerContext context, ByteBuf message) {
-                received(context.channel(), message);
-                // Only the server can write to this connection, so no valid response will follow an invalid one.
-                close(context.channel());
-            }
-
-            @Override
-            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-                close(context.channel());
-            }
-        }
-
-        private final class UdpHandler extends SimpleChannelInboundHandler<DatagramPacket> {
-            @Override
-            protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
-                received(context.channel(), packet.content());
-            }
-
-            @Override
-            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-                close(context.channel());
-            }
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            context.close();
         }
     }
 }
