@@ -95,6 +95,9 @@ final class StartTest {
                 .replaceAll("/usr/lib/jvm/|/opt/|/usr/java/|/Library/", "/nowhere/")
                 .replace("/etc/os-release", release.toString());
         Files.writeString(copy, script);
+        Files.copy(
+                Executable.root().resolve("build/source-tree.sh"),
+                Files.createDirectory(directory.resolve("build")).resolve("source-tree.sh"));
         Process process = new ProcessBuilder("env", "-i", "PATH=/nowhere", "/bin/sh", copy.toString(), "version")
                 .redirectErrorStream(true)
                 .start();
