@@ -81,7 +81,7 @@ final class ClusterModule {
         if (raft != null) {
             raft.electionTimeout(JRaftSettings.electionTimeout(changed.get(ServerKeys.RAFT_MULTIPLIER)));
             ServerSettings.Snapshots snapshots = ServerSettingsFactory.snapshots(changed);
-raft.configureSnapshots(snapshots.interval(), snapshots.threshold());
+            raft.configureSnapshots(snapshots.interval(), snapshots.threshold());
         }
     }
 }

@@ -101,7 +101,8 @@ final class ServerSettingsFactory {
 
     static ServerSettings.Snapshots snapshots(RuntimeConfig config) {
         // The log keeps the entries since the previous snapshot, so a higher threshold retains more entries.
-        long threshold = Math.max(config.get(ServerKeys.RAFT_SNAPSHOT_THRESHOLD), config.get(ServerKeys.RAFT_TRAILING_LOGS));
+        long threshold =
+                Math.max(config.get(ServerKeys.RAFT_SNAPSHOT_THRESHOLD), config.get(ServerKeys.RAFT_TRAILING_LOGS));
         return new ServerSettings.Snapshots(threshold, config.get(ServerKeys.RAFT_SNAPSHOT_INTERVAL));
     }
 

@@ -119,12 +119,14 @@ final class BackupDestinations {
             throw block.invalid(SnapshotKeys.S3_BUCKET, "is required");
         }
         if (settings.bucket().contains("/") && !settings.bucket().startsWith("arn:")) {
-            throw block.invalid(SnapshotKeys.S3_BUCKET,
+            throw block.invalid(
+                    SnapshotKeys.S3_BUCKET,
                     "must be a bucket name, not " + GoQuote.quote(settings.bucket())
                             + "; put the path in s3_key_prefix");
         }
         if (settings.region().isBlank()) {
-            throw block.invalid(SnapshotKeys.S3_REGION, "is required; S3-compatible servers usually accept \"us-east-1\"");
+            throw block.invalid(
+                    SnapshotKeys.S3_REGION, "is required; S3-compatible servers usually accept \"us-east-1\"");
         }
         return settings;
     }

@@ -7,9 +7,9 @@ import java.util.List;
 /** Validates {@code bootstrap} and {@code bootstrap_expect} (config.md 10.1 and 10.3). */
 final class BootstrapRules {
 
- private BootstrapRules() {}
+    private BootstrapRules() {}
 
- static void check(Settings settings, NodeConfig node, List<String> warnings) throws ConfigException {
+    static void check(Settings settings, NodeConfig node, List<String> warnings) throws ConfigException {
         int expect = node.bootstrapExpect();
         if (expect < 0) {
             throw new ConfigException(

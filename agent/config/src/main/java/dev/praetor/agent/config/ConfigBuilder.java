@@ -32,7 +32,6 @@ final class ConfigBuilder {
     private final HostAddresses host;
     private final List<String> warnings;
     private final List<String> collected = new ArrayList<>();
-    
 
     ConfigBuilder(Settings settings, ConfigSources sources, HostAddresses host, List<String> warnings) {
         this.settings = settings;
@@ -43,17 +42,18 @@ final class ConfigBuilder {
 
     RuntimeConfig build() throws ConfigException {
         AddressTemplate template = new AddressTemplate(host);
-CollectedRules rules = new CollectedRules(settings, collected);
+        CollectedRules rules = new CollectedRules(settings, collected);
         rules.checkServiceTtls();
         DefinitionRules definitions = new DefinitionRules(settings, collected);
         definitions.collect();
         NetworkConfig network = new NetworkBuilder(settings, host, template, collected, warnings).build();
         RemoteAddresses remote = RemoteAddresses.of(settings, template, collected);
         checkRaftMultiplier();
-MeshRules.checkEarly(settings);
-List<ConfigEntry> bootstrapEntries = BootstrapEntryRules.read(settings.get(MeshKeys.BOOTSTRAP_ENTRIES), warnings);
-checkEarlyRules();
-rules.check();
+        MeshRules.checkEarly(settings);
+        List<ConfigEntry> bootstrapEntries =
+                BootstrapEntryRules.read(settings.get(MeshKeys.BOOTSTRAP_ENTRIES), warnings);
+        checkEarlyRules();
+        rules.check();
         TelemetryRules.check(settings, warnings);
         if (!settings.get(NodeKeys.SERVER) && settings.getOrDefault(RpcKeys.ENABLE_STREAMING, false)) {
             warnings.add("rpc.enable_streaming = true has no effect when not running in server mode");
@@ -93,11 +93,11 @@ rules.check();
         if (multiplier < 1 || multiplier > 10) {
             throw new ConfigException(
                     "performance.raft_multiplier cannot be " + multiplier + ". Must be between 1 and 10");
-}
-}
+        }
+    }
 
-/** Checks the rules that Consul checks while reading the settings, in the same order. */
-private void checkEarlyRules() throws ConfigException {
+    /** Checks the rules that Consul checks while reading the settings, in the same order. */
+    private void checkEarlyRules() throws ConfigException {
         checkAllowedCidrs(GossipKeys.SERF_LAN_ALLOWED_CIDRS);
         checkAllowedCidrs(GossipKeys.SERF_WAN_ALLOWED_CIDRS);
         TlsBuilder.checkLocations(settings);
@@ -171,12 +171,13 @@ private void checkEarlyRules() throws ConfigException {
                 primary.isEmpty() ? datacenter : primary,
                 name,
                 settings.get(NodeKeys.NODE_ID).toLowerCase(Locale.ROOT),
-                !settings.get(NodeKeys.DISABLE_HOST_NODE_ID),
                 settings.get(NodeKeys.NODE_META),
                 network.taggedAddresses(settings.get(NetworkKeys.TAGGED_ADDRESSES)),
                 locality(),
                 dataDirectory(),
-                sources.devMode(), settings.get(NodeKeys.SERVER), bootstrap,
+                sources.devMode(),
+                settings.get(NodeKeys.SERVER),
+                bootstrap,
                 expect);
     }
 
@@ -189,6 +190,4 @@ private void checkEarlyRules() throws ConfigException {
         String directory = settings.get(NodeKeys.DATA_DIR);
         return directory.isEmpty() ? null : Path.of(directory);
     }
-
-
 }

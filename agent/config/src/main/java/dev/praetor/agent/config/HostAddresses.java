@@ -44,7 +44,8 @@ public record HostAddresses(LocalHost machine) {
             throw new ConfigException("No " + kind + " address found");
         }
         if (found.size() > 1) {
-            throw new ConfigException("Multiple " + kind + " addresses found. Please configure one with 'bind' and/or 'advertise'.");
+            throw new ConfigException(
+                    "Multiple " + kind + " addresses found. Please configure one with 'bind' and/or 'advertise'.");
         }
         return found.getFirst();
     }

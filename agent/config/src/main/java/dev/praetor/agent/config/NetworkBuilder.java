@@ -236,11 +236,10 @@ final class NetworkBuilder {
         }
     }
 
-    private static void claim(Map<String, String> owners, String address, String owner)
-            throws ConfigException {
+    private static void claim(Map<String, String> owners, String address, String owner) throws ConfigException {
         String first = owners.putIfAbsent(address, owner);
-if (first != null && !(owner.equals("RPC Advertise") && first.startsWith("HTTP"))) {
-throw new ConfigException(owner + " address " + address + " already configured for " + first);
-}
+        if (first != null && !(owner.equals("RPC Advertise") && first.startsWith("HTTP"))) {
+            throw new ConfigException(owner + " address " + address + " already configured for " + first);
+        }
     }
 }

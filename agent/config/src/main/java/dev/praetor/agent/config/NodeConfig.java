@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param primaryDatacenter defaults to the datacenter
  * @param name defaults to the host name
  * @param id the configured lowercase UUID; if empty, it is read from the data directory or generated
- * @param useHostId whether a new ID is derived from the host ID instead of random; default false
  * @param meta at most 64 pairs
  * @param taggedAddresses the configured addresses, overridden by those derived from the advertise addresses
  * @param dataDirectory {@code null} for a dev agent, which keeps everything in memory
@@ -26,7 +25,6 @@ public record NodeConfig(
         String primaryDatacenter,
         String name,
         String id,
-        boolean useHostId,
         Map<String, String> meta,
         Map<String, String> taggedAddresses,
         @Nullable Locality locality,

@@ -16,8 +16,8 @@ final class RoleRules {
 
     private RoleRules() {}
 
-static void check(RuntimeConfig config) throws ConfigException {
-boolean server = config.node().server();
+    static void check(RuntimeConfig config) throws ConfigException {
+        boolean server = config.node().server();
         boolean autoEncrypt = config.get(EnrollmentKeys.AUTO_ENCRYPT_TLS);
         boolean autoConfig = config.get(EnrollmentKeys.AUTO_CONFIG_ENABLED);
         if (server && autoEncrypt) {

@@ -169,8 +169,8 @@ public record SnapshotAgentConfig(
         root.get(SnapshotKeys.LICENSE_PATH);
         FreeFormBlock snapshot = root.block("snapshot");
         FreeFormBlock log = root.block("log");
-        List<Destination> destinations = BackupDestinations.read(
-                root, snapshot.directory(SnapshotKeys.SCRATCH_PATH), environment);
+        List<Destination> destinations =
+                BackupDestinations.read(root, snapshot.directory(SnapshotKeys.SCRATCH_PATH), environment);
         SnapshotAgentConfig config = new SnapshotAgentConfig(
                 new BackupPlan(
                         interval(snapshot),
@@ -194,7 +194,8 @@ public record SnapshotAgentConfig(
     private static Duration interval(FreeFormBlock snapshot) throws ConfigException {
         Duration interval = snapshot.get(SnapshotKeys.INTERVAL);
         if (!interval.isZero() && interval.compareTo(MIN_INTERVAL) < 0) {
-            throw snapshot.invalid(SnapshotKeys.INTERVAL,
+            throw snapshot.invalid(
+                    SnapshotKeys.INTERVAL,
                     "must be at least " + GoDuration.format(MIN_INTERVAL) + ", not " + GoDuration.format(interval));
         }
         return interval;

@@ -149,11 +149,11 @@ final class SourceDecoder {
             case UINT -> unsigned(scalar(raw), path);
             case FLOAT -> decimal(scalar(raw), path);
             case STRINGS -> list(raw, path, "", this::string);
-case INTS -> list(raw, path, 0L, this::integer);
-case MAP -> map(raw, path, "", this::string);
-case LISTS -> map(raw, path, List.of(), (item, at) -> list(item, at, "", this::string));
-case ANYTHINGS -> list(raw, path, null, (item, at) -> freeForm(item, at, FreeFormValues::map));
-case ENTRIES -> list(raw, path, null, (item, at) -> freeForm(item, at, fields -> fields));
+            case INTS -> list(raw, path, 0L, this::integer);
+            case MAP -> map(raw, path, "", this::string);
+            case LISTS -> map(raw, path, List.of(), (item, at) -> list(item, at, "", this::string));
+            case ANYTHINGS -> list(raw, path, null, (item, at) -> freeForm(item, at, FreeFormValues::map));
+            case ENTRIES -> list(raw, path, null, (item, at) -> freeForm(item, at, fields -> fields));
             case OBJECT -> path.equals("audit") ? audit(key, raw) : nested(key, raw, path);
             case OBJECTS -> list(raw, path, null, (item, at) -> nested(key, item, at));
             case OBJECT_MAP -> objectMap(key, raw, path);
@@ -206,7 +206,6 @@ case ENTRIES -> list(raw, path, null, (item, at) -> freeForm(item, at, fields ->
         return null;
     }
 
-
     private @Nullable Object objectMap(KeyTable.Entry key, Object raw, String path) {
         // Consul rejects repeated labeled blocks, but they are the natural way to write several audit sinks.
         if (path.equals(AuditKeys.SINKS.name()) && raw instanceof List<?> blocks && blocks.size() > 1) {
@@ -215,8 +214,8 @@ case ENTRIES -> list(raw, path, null, (item, at) -> freeForm(item, at, fields ->
                 merged = Merge.of(merged, Settings.mapOf(block == null ? null : objectMap(key, block, path)));
             }
             return merged;
-}
-return map(raw, path, null, (item, at) -> nested(key, item, at));
+        }
+        return map(raw, path, null, (item, at) -> nested(key, item, at));
     }
 
     private @Nullable Object string(Object raw, String path) {
@@ -253,14 +252,10 @@ return map(raw, path, null, (item, at) -> nested(key, item, at));
         return unwrap(raw) instanceof Map<?, ?> fields ? convert.apply(fields) : notMap(path, unwrap(raw));
     }
 
-
-
-
-
-
     /** Decodes one element of a list or map. Returns {@code null} after recording an error. */
     private interface Element {
-        @Nullable Object decode(Object raw, String path);
+        @Nullable
+        Object decode(Object raw, String path);
     }
 
     /** @param ifNull replaces a null element; {@code null} drops it */

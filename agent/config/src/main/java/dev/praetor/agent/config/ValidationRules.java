@@ -23,7 +23,7 @@ final class ValidationRules {
     private final Settings settings;
     private final List<String> warnings;
 
-    ValidationRules(Settings settings,  List<String> warnings) {
+    ValidationRules(Settings settings, List<String> warnings) {
         this.settings = settings;
         this.warnings = warnings;
     }

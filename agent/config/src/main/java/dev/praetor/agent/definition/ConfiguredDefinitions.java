@@ -118,7 +118,9 @@ public final class ConfiguredDefinitions {
                 Map<String, @Nullable Object> changed = new LinkedHashMap<>();
                 map.forEach((key, value) -> {
                     String name = String.valueOf(key);
-                    changed.put(opaque ? name : name.replace("_", ""), opaque ? renameKeys(value, true) : convertValue(name, value));
+                    changed.put(
+                            opaque ? name : name.replace("_", ""),
+                            opaque ? renameKeys(value, true) : convertValue(name, value));
                 });
                 yield changed;
             }
@@ -148,5 +150,4 @@ public final class ConfiguredDefinitions {
         }
         return renameKeys(value, OPAQUE.contains(key));
     }
-
 }

@@ -74,9 +74,7 @@ class SilentSettingsTest {
         String entry = "config_entries { bootstrap { kind = \"service-defaults\" name = \"%s\" } }";
         RuntimeConfig config = ConfigFixture.dev(entry.formatted("web"), entry.formatted("WEB"));
 
-        assertThat(config.bootstrapEntries())
-                .extracting(ConfigEntry::name)
-                .containsExactly("web");
+        assertThat(config.bootstrapEntries()).extracting(ConfigEntry::name).containsExactly("web");
         assertThat(config.warnings())
                 .containsExactly("config_entries.bootstrap[1] is ignored: config_entries.bootstrap[0] already defines"
                         + " service-defaults \"WEB\"");

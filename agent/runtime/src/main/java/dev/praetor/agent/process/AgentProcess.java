@@ -160,7 +160,7 @@ public final class AgentProcess {
         if (!configured.isEmpty()) {
             NodeId.validate(configured);
         }
-        String generated = config.node().useHostId()
+        String generated = !config.get(NodeKeys.DISABLE_HOST_NODE_ID)
                 ? HostId.ofThisMachine()
                 : UUID.randomUUID().toString();
         if (config.node().dataDirectory() == null) {

@@ -26,7 +26,8 @@ public final class SnapshotKeys {
     public static final Key<Duration> INTERVAL = KEYS.duration("interval", Duration.ofHours(1));
     public static final Key<Integer> RETAIN = KEYS.integer("retain", 30);
     public static final Key<Boolean> STALE = KEYS.flag("stale", false);
-    public static final Key<String> SCRATCH_PATH = KEYS.text("local_scratch_path", System.getProperty("java.io.tmpdir"));
+    public static final Key<String> SCRATCH_PATH =
+            KEYS.text("local_scratch_path", System.getProperty("java.io.tmpdir"));
     public static final Key<String> SERVICE = KEYS.text("service", "consul-snapshot");
     public static final Key<Duration> DEREGISTER_AFTER = KEYS.duration("deregister_after", Duration.ofDays(3));
     public static final Key<String> LOCK_KEY = KEYS.text("lock_key", "consul-snapshot/lock");

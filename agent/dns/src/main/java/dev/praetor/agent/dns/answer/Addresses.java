@@ -22,7 +22,9 @@ final class Addresses {
     /** Returns a node's IP address or host name. */
     static String of(Node node, int type) {
         Map<String, String> tagged = node.taggedAddresses();
-        return tagged == null ? node.address() : preferred(type, tagged.get(LAN_IPV4), tagged.get(LAN_IPV6), node.address());
+        return tagged == null
+                ? node.address()
+                : preferred(type, tagged.get(LAN_IPV4), tagged.get(LAN_IPV6), node.address());
     }
 
     /**
@@ -36,7 +38,9 @@ final class Addresses {
             return null;
         }
         Map<String, ServiceAddress> tagged = service.taggedAddresses();
-        String address = tagged == null ? service.address() : preferred(type, address(tagged, LAN_IPV4), address(tagged, LAN_IPV6), service.address());
+        String address = tagged == null
+                ? service.address()
+                : preferred(type, address(tagged, LAN_IPV4), address(tagged, LAN_IPV6), service.address());
         String name = address.endsWith(".") ? address.substring(0, address.length() - 1) : address;
         return address.isEmpty() || name.equals(requested) ? null : address;
     }

@@ -50,7 +50,14 @@ public record Draft(
     }
 
     private static Draft empty(int code, boolean authoritative, boolean shuffled) {
-        return new Draft(code, authoritative, shuffled, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        return new Draft(
+                code,
+                authoritative,
+                shuffled,
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>());
     }
 
     /** Returns this response with a fixed answer order. */

@@ -29,9 +29,9 @@ public final class DnsServer implements AutoCloseable {
     private final DnsListener listener = new DnsListener();
     private final Upstream upstream = listener.upstream();
     private final SecureRandom random = new SecureRandom();
-    
-@GuardedBy("this")
-private int generation;
+
+    @GuardedBy("this")
+    private int generation;
 
     private volatile @Nullable Resolver resolver;
     private volatile @Nullable Function<Supplier<String>, Resolver> resolvers;

@@ -38,11 +38,11 @@ final class Ipv6Sockets {
     private final AtomicLong nextScanNanos = new AtomicLong(System.nanoTime());
 
     /** By address text, which includes the scope of link-local addresses. */
-@GuardedBy("this")
+    @GuardedBy("this")
     private final Map<String, List<ChannelFuture>> sockets = new HashMap<>();
 
     @GuardedBy("this")
-private boolean closed;
+    private boolean closed;
 
     /** Opens no sockets yet; {@code opener} binds one socket per event loop. */
     Ipv6Sockets(

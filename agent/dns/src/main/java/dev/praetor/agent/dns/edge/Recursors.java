@@ -59,7 +59,9 @@ final class Recursors {
         if (!isConfigured()) {
             return localResponse(query.question(), ResponseCodes.REFUSED);
         }
-        return query(query, tcp).<Resolved>map(Resolved.Relayed::new).otherwise(_ -> localResponse(query.question(), ResponseCodes.SERVER_FAILURE));
+        return query(query, tcp)
+                .<Resolved>map(Resolved.Relayed::new)
+                .otherwise(_ -> localResponse(query.question(), ResponseCodes.SERVER_FAILURE));
     }
 
     private Reply<Resolved> localResponse(DnsQuestion question, int responseCode) {
@@ -72,7 +74,9 @@ final class Recursors {
             return Reply.of(List.of());
         }
         DnsQuestion question = new DnsQuestion(name, type, RecordTypes.CLASS_IN);
-        return query(new Query(0, Flags.RECURSION_DESIRED, question, null), false).map(ResponseReader::answers).otherwise(_ -> Reply.of(List.of()));
+        return query(new Query(0, Flags.RECURSION_DESIRED, question, null), false)
+                .map(ResponseReader::answers)
+                .otherwise(_ -> Reply.of(List.of()));
     }
 
     private Reply<byte[]> query(Query query, boolean tcp) {

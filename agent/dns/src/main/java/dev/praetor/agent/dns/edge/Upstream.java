@@ -120,7 +120,8 @@ final class Upstream {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, Object message) {
-            byte[] bytes = ByteBufUtil.getBytes(message instanceof DatagramPacket packet ? packet.content() : (ByteBuf) message);
+            byte[] bytes = ByteBufUtil.getBytes(
+                    message instanceof DatagramPacket packet ? packet.content() : (ByteBuf) message);
             boolean matches = ResponseReader.responseCode(bytes, id, question) >= 0;
             if (matches) {
                 reply.succeed(bytes);
