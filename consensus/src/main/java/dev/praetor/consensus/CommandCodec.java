@@ -7,7 +7,6 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.command.Stamp;
-import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.schema.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -55,11 +54,6 @@ public final class CommandCodec {
      * @throws UnknownCommandException if the type is unknown and not ignorable
      * @throws MsgpackException if the entry is corrupt
      */
-    public static @Nullable Command decode(byte[] entry) {
-        return decode(StateModules.SCHEMA, entry);
-    }
-
-    /** Like {@link #decode(byte[])}, for the commands of the given schema. */
     public static @Nullable Command decode(Schema schema, byte[] entry) {
         if (entry.length == 0) {
             throw new MsgpackException("empty log entry");

@@ -7,6 +7,7 @@ import dev.praetor.build.Seed;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.modules.StateModules;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +27,7 @@ class CommandCodecTest {
                     .as("the first release may pass over it")
                     .isEqualTo(command.type() == MessageType.SYSTEM_METADATA
                             || command.type() == MessageType.FEDERATION_STATE);
-            assertThat(CommandCodec.decode(encoded)).isEqualTo(command);
+            assertThat(CommandCodec.decode(StateModules.SCHEMA, encoded)).isEqualTo(command);
         }
     }
 
@@ -43,10 +44,11 @@ class CommandCodecTest {
 
     @Test
     void skipsIgnorableUnknownTypesAndRejectsOthers() {
-        assertThat(CommandCodec.decode(new byte[] {(byte) (128 | 100), (byte) 0x80}))
+        assertThat(CommandCodec.decode(StateModules.SCHEMA, new byte[] {(byte) (128 | 100), (byte) 0x80}))
                 .isNull();
-        assertThat(CommandCodec.decode(CommandCodec.noOp())).isNull();
-        assertThatThrownBy(() -> CommandCodec.decode(new byte[] {100, (byte) 0x80}))
+        assertThat(CommandCodec.decode(StateModules.SCHEMA, CommandCodec.noOp()))
+                .isNull();
+        assertThatThrownBy(() -> CommandCodec.decode(StateModules.SCHEMA, new byte[] {100, (byte) 0x80}))
                 .isInstanceOf(UnknownCommandException.class)
                 .hasMessage("the Raft log contains a command of unknown type 100, written by a newer version");
     }
@@ -63,7 +65,7 @@ class CommandCodecTest {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             }
             try {
-                CommandCodec.decode(damaged);
+                CommandCodec.decode(StateModules.SCHEMA, damaged);
             } catch (MsgpackException | UnknownCommandException expected) {
                 assertThat(expected).as("seed %d", seed).hasMessageMatching("(?s).+");
             }

@@ -262,7 +262,7 @@ abstract class ConsensusContract {
         for (TestNode node : nodes) {
             await().until(() -> node.consensus().snapshot().index() == last);
             assertThat(node.recorder().replaced).hasValue(1);
-            assertThat(new ListEntries(Bytes.EMPTY)
+            assertThat(new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
                             .run(node.consensus().snapshot())
                             .value())
                     .extracting(entry -> entry.key().utf8())
@@ -517,7 +517,7 @@ abstract class ConsensusContract {
         TestNode restarted = cluster.startEmpty(follower.id());
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> restarted.consensus().snapshot().index() >= index);
-        assertThat(new ListEntries(Bytes.of("k"))
+        assertThat(new ListEntries(Bytes.of("k"), Bytes.of("k"))
                         .run(restarted.consensus().snapshot())
                         .value())
                 .hasSize(200);

@@ -212,8 +212,9 @@ class LocalSimulationTest {
             List<Set<String>> keys = new ArrayList<>();
             for (LocalConsensus node : running.values()) {
                 Set<String> found = new TreeSet<>();
-                for (DirEntry entry :
-                        new ListEntries(Bytes.EMPTY).run(node.snapshot()).value()) {
+                for (DirEntry entry : new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
+                        .run(node.snapshot())
+                        .value()) {
                     found.add(entry.key().utf8());
                 }
                 assertThat(found).as("seed %d: %s", seed, node.stats()).containsAll(applied);

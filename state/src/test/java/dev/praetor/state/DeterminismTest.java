@@ -8,6 +8,7 @@ import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -106,6 +107,6 @@ class DeterminismTest {
     }
 
     private static StateSnapshot read(byte[] bytes) throws IOException {
-        return InternalSnapshot.read(new ByteArrayInputStream(bytes));
+        return InternalSnapshot.read(StateModules.SCHEMA, new ByteArrayInputStream(bytes));
     }
 }

@@ -54,7 +54,7 @@ class DamageTest {
 
     private int countKeys() {
         try (DurableNode node = new DurableNode(raft())) {
-            return new ListEntries(Bytes.EMPTY)
+            return new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
                     .run(node.awaitLeader().snapshot())
                     .value()
                     .size();
@@ -154,7 +154,8 @@ class DamageTest {
             flip(damaged, position);
             String where = "seed %d trial %d: byte %d of %s".formatted(seed, trial, position, damaged);
             try (DurableNode node = new DurableNode(raft())) {
-                var keys = new ListEntries(Bytes.EMPTY).run(node.awaitLeader().snapshot());
+                var keys = new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
+                        .run(node.awaitLeader().snapshot());
                 assertThat(keys.value()).as(where).hasSize(300);
             } catch (ConsensusStartException rejected) {
                 assertThat(rejected)

@@ -34,8 +34,9 @@ final class WriterProcess {
                     Runtime.getRuntime().halt(3);
                 })
                 .awaitLeader();
-        for (DirEntry entry :
-                new ListEntries(Bytes.EMPTY).run(consensus.snapshot()).value()) {
+        for (DirEntry entry : new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
+                .run(consensus.snapshot())
+                .value()) {
             out.println("had " + entry.key().utf8());
         }
         out.println("ready");

@@ -189,7 +189,7 @@ final class ReplicatedServer implements AutoCloseable {
     void replicate() {
         for (Entry entry = log.poll(); entry != null; entry = log.poll()) {
             StateSnapshot before = follower.snapshot();
-            Command decoded = CommandCodec.decode(CommandCodec.encode(entry.command()));
+            Command decoded = CommandCodec.decode(StateModules.SCHEMA, CommandCodec.encode(entry.command()));
             Applied applied =
                     follower.apply(entry.after().index() - entry.after().offset(), decoded);
             if (applied.result() instanceof ApplyError
@@ -213,7 +213,7 @@ final class ReplicatedServer implements AutoCloseable {
             StateModules.SCHEMA.tables().forEach(table -> compareRows(table, expected));
             fail("the snapshots of the replicas differ");
         }
-        follower.restore(InternalSnapshot.read(new ByteArrayInputStream(snapshot)));
+        follower.restore(InternalSnapshot.read(StateModules.SCHEMA, new ByteArrayInputStream(snapshot)));
     }
 
     private <R> void compareRows(Table<R> table, StateSnapshot expected) {

@@ -59,7 +59,7 @@ class JournalLimitsTest {
     void keepsEveryRecordOfACommandThatSpansSegments(boolean onDisk) {
         try (JournalFixture fixture = new JournalFixture(limitedTo(4 << 20), onDisk ? directory : null)) {
             long full = fill(fixture, 15, VALUE);
-            List<DirEntry> expected = fixture.at(full, new ListEntries(Bytes.EMPTY));
+            List<DirEntry> expected = fixture.at(full, new ListEntries(Bytes.EMPTY, Bytes.EMPTY));
             fixture.key("delete-tree", "k/", "");
             if (onDisk) {
                 fixture.crash();
@@ -68,7 +68,8 @@ class JournalLimitsTest {
             assertThat(fixture.view().manifest().section(Section.KEYS).segments)
                     .allMatch(segment -> segment.bytes() < 400_000);
             assertThat(positions(fixture)).hasSize(30).isSorted().doesNotHaveDuplicates();
-            assertThat(fixture.at(full, new ListEntries(Bytes.EMPTY))).isEqualTo(expected);
+            assertThat(fixture.at(full, new ListEntries(Bytes.EMPTY, Bytes.EMPTY)))
+                    .isEqualTo(expected);
         }
     }
 
@@ -90,16 +91,16 @@ class JournalLimitsTest {
             fill(fixture, 10, VALUE);
             fill(fixture, 10, "new" + VALUE);
             fixture.key("delete-tree", "k/", "");
-            ListEntries all = new ListEntries(Bytes.EMPTY);
+            ListEntries all = new ListEntries(Bytes.EMPTY, Bytes.EMPTY);
             Authorizer root = Authorizer.everything();
             assertThatThrownBy(() -> readWithinBudget(fixture, all, root))
                     .hasMessageContainingAll("503", "limit of 250000 bytes");
             assertThat(readWithinBudget(fixture, new EntriesForNames(all), root))
                     .hasSize(10);
-            assertThat(readWithinBudget(fixture, new ListKeyNames(Bytes.EMPTY, Bytes.EMPTY), root))
+            assertThat(readWithinBudget(fixture, new ListKeyNames(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY), root))
                     .hasSize(10);
             assertThat(readWithinBudget(fixture, all, Authorizer.nothing())).allMatch(entry -> entry.value() == null);
-            assertThat(readWithinBudget(fixture, new ListEntries(Bytes.of("k/3")), root))
+            assertThat(readWithinBudget(fixture, new ListEntries(Bytes.of("k/3"), Bytes.of("k/3")), root))
                     .extracting(DirEntry::value)
                     .containsExactly(Bytes.of(VALUE));
         }

@@ -337,7 +337,7 @@ class JournalTest {
             fixture.put("vault/a", "1");
             fixture.put("vault/a", "2");
             assertGone(3, () -> fixture.valueAt(2, "vault/a"));
-            assertThat(fixture.at(2, new ListKeyNames(Bytes.EMPTY, Bytes.EMPTY)))
+            assertThat(fixture.at(2, new ListKeyNames(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY)))
                     .containsExactly(Bytes.of("app"));
 
             fixture.stop();
@@ -381,7 +381,8 @@ class JournalTest {
                     .toList();
             fixture.apply(MessageType.TXN, new TxnRequest("", writes, new WriteRequest("")));
             fixture.key("delete-tree", "k/1", "");
-            assertThat(fixture.at(1, new ListEntries(Bytes.of("k/")))).hasSize(20_000);
+            assertThat(fixture.at(1, new ListEntries(Bytes.of("k/"), Bytes.of("k/"))))
+                    .hasSize(20_000);
             Diff diff = new Diff(
                     fixture.view(),
                     Selection.of(new NameFilter(Bytes.of("k/"), true), HistoryKind.KEY),

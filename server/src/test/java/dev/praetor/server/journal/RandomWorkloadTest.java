@@ -76,8 +76,8 @@ class RandomWorkloadTest {
             queries.add(new GetKey(Bytes.of(key)));
         }
         for (String prefix : List.of("", "a", "a/", "b/")) {
-            queries.add(new ListEntries(Bytes.of(prefix)));
-            queries.add(new ListKeyNames(Bytes.of(prefix), Bytes.of("/")));
+            queries.add(new ListEntries(Bytes.of(prefix), Bytes.of(prefix)));
+            queries.add(new ListKeyNames(Bytes.of(prefix), Bytes.of("/"), Bytes.of(prefix)));
         }
         for (String service : RandomWrites.SERVICES) {
             queries.add(new ListCheckServiceNodes(service, false));

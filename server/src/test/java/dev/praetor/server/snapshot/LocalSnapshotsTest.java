@@ -309,7 +309,7 @@ class LocalSnapshotsTest {
 
     private String keys() {
         StringBuilder keys = new StringBuilder();
-        new ListEntries(Bytes.EMPTY)
+        new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
                 .run(consensus.snapshot())
                 .value()
                 .forEach(entry -> keys.append(entry.key())

@@ -17,11 +17,6 @@ import java.util.List;
  */
 public record ListEntries(Scope scope, Bytes prefix, Bytes watched) implements Query<List<DirEntry>> {
 
-    /** Watches only the prefix itself, even if it is empty. */
-    public ListEntries(Bytes prefix) {
-        this(prefix, prefix);
-    }
-
     /** Reads the local scope. */
     public ListEntries(Bytes prefix, Bytes watched) {
         this(Scope.LOCAL, prefix, watched);

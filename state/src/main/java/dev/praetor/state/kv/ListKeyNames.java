@@ -21,11 +21,6 @@ import java.util.List;
  */
 public record ListKeyNames(Scope scope, Bytes prefix, Bytes separator, Bytes watched) implements Query<List<Bytes>> {
 
-    /** Watches only the prefix itself, even if it is empty. */
-    public ListKeyNames(Bytes prefix, Bytes separator) {
-        this(prefix, separator, prefix);
-    }
-
     /** Reads the local scope. */
     public ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) {
         this(Scope.LOCAL, prefix, separator, watched);

@@ -6,7 +6,6 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Staging;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.Table;
@@ -112,11 +111,6 @@ public final class InternalSnapshot {
      *
      * @throws IOException if the stream fails, or the snapshot is truncated, corrupt or from a newer version
      */
-    public static StateSnapshot read(InputStream in) throws IOException {
-        return read(StateModules.SCHEMA, in);
-    }
-
-    /** Like {@link #read(InputStream)}, for the given schema. */
     public static StateSnapshot read(Schema schema, InputStream in) throws IOException {
         try {
             return readAll(schema, in);

@@ -10,6 +10,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -59,7 +60,7 @@ class AutopilotCommandTest {
         set(at(0), false);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         InternalSnapshot.write(machine.snapshot(), out);
-        StateSnapshot read = InternalSnapshot.read(new ByteArrayInputStream(out.toByteArray()));
+        StateSnapshot read = InternalSnapshot.read(StateModules.SCHEMA, new ByteArrayInputStream(out.toByteArray()));
         assertThat(AutopilotTable.read(read)).isEqualTo(stored());
     }
 }

@@ -155,7 +155,7 @@ record NaiveSearch(StateSnapshot state, String text, Authorizer authorizer) {
     }
 
     private List<DirEntry> visibleEntries() {
-        return new ListEntries(Bytes.EMPTY)
+        return new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
                 .run(state).value().stream()
                         .filter(entry -> canRead(Resource.KEY, entry.key().utf8()))
                         .toList();

@@ -29,6 +29,7 @@ import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.query.FindPreparedQuery;
 import dev.praetor.state.query.QueryTables;
 import dev.praetor.state.session.SessionTables;
@@ -98,7 +99,7 @@ class ConsulArchiveTest {
         StateMachine machine = new StateMachine();
         restore(machine, 1, Variants.stateOf(Variants.vector("full-1.21.4.snap")));
         StateSnapshot state = machine.snapshot();
-        assertThat(new ListEntries(Bytes.EMPTY).run(state).value()).hasSize(17);
+        assertThat(new ListEntries(Bytes.EMPTY, Bytes.EMPTY).run(state).value()).hasSize(17);
         DirEntry flags = new GetKey(Bytes.of("a/b")).run(state).value();
         assertThat(flags).isNotNull();
         assertThat(flags.flags()).isEqualTo(-1);
@@ -166,9 +167,12 @@ class ConsulArchiveTest {
         for (RestoreRequest step : steps) {
             apply(one, index, step);
             if (index == steps.size() / 2) {
-                other.restore(InternalSnapshot.read(new ByteArrayInputStream(raftSnapshot(one.snapshot()))));
+                other.restore(InternalSnapshot.read(
+                        StateModules.SCHEMA, new ByteArrayInputStream(raftSnapshot(one.snapshot()))));
                 assertThat(one.snapshot().staging()).isNotNull();
-                assertThat(new ListEntries(Bytes.EMPTY).run(one.snapshot()).value())
+                assertThat(new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
+                                .run(one.snapshot())
+                                .value())
                         .isEmpty();
             } else if (index > steps.size() / 2) {
                 apply(other, index, step);
@@ -177,7 +181,10 @@ class ConsulArchiveTest {
         }
         assertThat(raftSnapshot(other.snapshot())).isEqualTo(raftSnapshot(one.snapshot()));
         assertThat(one.snapshot().staging()).isNull();
-        assertThat(new ListEntries(Bytes.EMPTY).run(other.snapshot()).value()).hasSize(17);
+        assertThat(new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
+                        .run(other.snapshot())
+                        .value())
+                .hasSize(17);
     }
 
     @Test
@@ -219,7 +226,10 @@ class ConsulArchiveTest {
         assertThat(apply(machine, 900, new RestoreRequest("old", RestoreRequest.COMMIT, 1, null))
                         .result())
                 .isEqualTo(new ApplyError("restore failed: aborted by another restore or a leader change"));
-        assertThat(new ListEntries(Bytes.EMPTY).run(machine.snapshot()).value()).hasSize(12);
+        assertThat(new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
+                        .run(machine.snapshot())
+                        .value())
+                .hasSize(12);
     }
 
     @Test
@@ -304,7 +314,9 @@ class ConsulArchiveTest {
                 assertThat(machine.snapshot().staging()).as("round %d", round).isNull();
                 records(stateOf(machine.snapshot()));
             } else {
-                assertThat(new ListEntries(Bytes.EMPTY).run(machine.snapshot()).value())
+                assertThat(new ListEntries(Bytes.EMPTY, Bytes.EMPTY)
+                                .run(machine.snapshot())
+                                .value())
                         .isEmpty();
             }
         }

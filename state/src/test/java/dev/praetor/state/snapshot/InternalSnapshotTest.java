@@ -119,6 +119,6 @@ class InternalSnapshotTest {
     }
 
     private static StateSnapshot read(byte[] bytes) throws IOException {
-        return InternalSnapshot.read(new ByteArrayInputStream(bytes));
+        return InternalSnapshot.read(StateModules.SCHEMA, new ByteArrayInputStream(bytes));
     }
 }

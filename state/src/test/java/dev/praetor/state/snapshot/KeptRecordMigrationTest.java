@@ -137,7 +137,7 @@ class KeptRecordMigrationTest {
     private static StateSnapshot roundTrip(StateSnapshot state) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         InternalSnapshot.write(state, out);
-        return InternalSnapshot.read(new ByteArrayInputStream(out.toByteArray()));
+        return InternalSnapshot.read(StateModules.SCHEMA, new ByteArrayInputStream(out.toByteArray()));
     }
 
     private static byte[] index(String name, long value) {

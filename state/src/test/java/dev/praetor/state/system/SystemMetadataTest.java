@@ -91,7 +91,8 @@ class SystemMetadataTest {
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         InternalSnapshot.write(machine.snapshot(), snapshot);
         assertThat(SystemMetadata.get(
-                        InternalSnapshot.read(new ByteArrayInputStream(snapshot.toByteArray())), "praetor/x"))
+                        InternalSnapshot.read(StateModules.SCHEMA, new ByteArrayInputStream(snapshot.toByteArray())),
+                        "praetor/x"))
                 .isEqualTo(written);
 
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
