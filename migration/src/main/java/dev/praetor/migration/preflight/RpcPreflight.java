@@ -132,4 +132,10 @@ public record RpcPreflight(ServerContext context, ConsulServers consul, ServerAd
     private static <T> List<T> orEmpty(@Nullable List<T> list) {
         return list == null ? List.of() : list;
     }
+
+    /** Omits the token. */
+    @Override
+    public String toString() {
+        return "RpcPreflight[server=" + server + "]";
+    }
 }
