@@ -15,7 +15,8 @@
  *
  * Consul is unmodified and has no command to stop for good. So Praetor's leader sends it ordinary Raft messages, as if
  * it were Consul's leader, and lets Consul's own Raft rules stop it. In this note, "Praetor" sends and commits through
- * its current leader, and a "server" or "majority" is Consul's.
+ * its current leader. A "server" is one of Consul's voters, and a "majority" is more than half of all of them,
+ * including those that do not respond.
  *
  * <h2>The Raft rules that this relies on</h2>
  *
@@ -31,7 +32,8 @@
  *       was the leader itself.
  *   <li><b>Voter rule.</b> The list of voters is itself a log entry, called a <em>configuration</em>. A server obeys
  *       the last one in its log as soon as it has stored it. It votes only for a candidate on that list, and as a
- *       candidate it counts only the votes of that list.
+ *       candidate it counts only the votes of that list. A leader changes the list only after a majority has stored an
+ *       entry of its term.
  *   <li><b>Log rule.</b> Logs whose last entries have the same term are prefixes of the longest one. Only a leader
  *       changes a log. A new leader first appends an empty entry in its own term, and overwrites entries of its
  *       followers that conflict with its log.
@@ -45,6 +47,8 @@
  *   <dt>record, phase
  *   <dd>The record is one row in Praetor's replicated state, so it survives the crash of Praetor's leader. It holds the
  *       phase (see the diagram), the last reserved term, and Consul's servers with the ends of their logs.
+ *   <dt>preflight, rehearsal
+ *   <dd>Checks that Consul's version and setup allow a takeover, and a trial copy that estimates the pause.
  *   <dt>reserved term
  *   <dd>A term of Consul's Raft for Praetor's messages, at least 1,000 above any that Praetor has seen. Praetor commits
  *       it to the record before using it, so every attempt has a higher term than all earlier ones. It is unrelated to
@@ -55,11 +59,11 @@
  *   <dd>An empty message in the reserved term. By the term rule, it deposes Consul's leader and freezes the receiver's
  *       log. A fence is temporary: if Praetor's heartbeats stop, Consul elects a leader in a still higher term.
  *   <dt>cut
- *   <dd>The highest index that a majority of the fenced servers has stored. Every acknowledged write is at or below it.
+ *   <dd>The highest index that a majority has stored. Every acknowledged write is at or below it.
  *   <dt>seal
  *   <dd>A configuration whose only voter is Praetor's leader, appended to a server's log. Praetor never takes part in
  *       Consul's elections. So by the voter rule, a sealed server can neither win an election nor vote in one. A seal
- *       is on disk, and needs no heartbeats.
+ *       is on disk, so it needs no heartbeats and outlasts the leader that it names.
  *   <dt>unseal
  *   <dd>To append a configuration in which Consul's servers are the voters again.
  * </dl>
@@ -81,27 +85,36 @@
  * Each arrow is one commit of the record. <b>The invariant: Praetor accepts writes only in {@code active}, and
  * throughout {@code active} a majority of Consul's servers is sealed.</b> {@code PhaseGate}, in the server module,
  * enforces the first half. This package enforces the second: it seals before it commits {@code active}, and commits
- * {@code unsealing} before it unseals. In {@code standby}, Praetor's servers relay requests to Consul.
+ * {@code unsealing} before it unseals. In {@code standby}, Praetor's servers relay requests to Consul. A Praetor server
+ * that is cut off may still see an old phase, but it cannot commit a write without the rest of its cluster.
  *
  * <h2>The takeover</h2>
  *
  * <ol>
- *   <li>Check Consul, rehearse the copy, reserve a term T, and hold. This hold only spares clients errors. Safety
+ *   <li>Run the preflight and the rehearsal, reserve a term T, and hold. This hold only spares clients errors. Safety
  *       cannot depend on it, because clients also reach Consul's servers directly.
- *   <li>Fence every server in T, and send heartbeats.
+ *   <li>Fence every server in T, and send heartbeats. Give up unless <em>all</em> accept, because the cut cannot be
+ *       computed with a log missing.
  *   <li>Read where each log ends, and compute the cut. Give up unless all logs end in the same term, so that the log
- *       rule makes their indexes comparable.
- *   <li>Tell the server with the longest log to apply it up to the cut, and restore its snapshot of exactly that index.
+ *       rule makes their indexes comparable. Also give up unless every server lists the same voters as the preflight
+ *       found, so that Praetor and Consul agree on what a majority is.
+ *   <li>Tell the server with the longest log to apply it up to the cut, and download its snapshot of exactly that
+ *       index. Restore this <em>copy</em> through Praetor's own Raft log. It replaces the data, but not the record.
  *   <li>Commit {@code sealing}, with the end of each log.
  *   <li>Send each server the seal in T.
  *   <li>Once a majority has accepted it, commit {@code active}, which ends the hold.
  * </ol>
  *
- * <p><b>Why there is one writer.</b> After step 2, no leader from a term below T can store an entry. Could a leader be
- * elected in a term above T, before or after step 7? Take the first one. Its majority of voters shares a server with
- * the majority that accepted the seal. If that server voted first, its term was above T, and it would have rejected the
- * seal. If it was sealed first, it would have refused to vote, because no earlier leader existed to remove the seal.
- * Both are contradictions. So either the seal or an election reaches a majority, never both.
+ * <p><b>Why there is one writer.</b> Suppose that a majority has accepted the seal in T. A Consul leader from a term
+ * below T can then neither acknowledge a write nor remove one of those seals, because that majority rejects its
+ * messages. Could a leader be elected in a term above T, before or after step 7? Take the first one. The majority that
+ * voted for it shares a server with the sealed majority. If that server voted first, its term was above T, and it would
+ * have rejected the seal. If it was sealed first, it would have refused to vote: only a leader above T could have
+ * removed the seal, and there was none yet. Both are contradictions. So either the seal or an election reaches a
+ * majority, never both.
+ *
+ * <p>The argument needs all those seals to have the same term. A seal from an earlier attempt does not count, because a
+ * leader that was elected between the attempts may have removed it.
  *
  * <p><b>Why no write is lost.</b> A write that Consul acknowledged in a term below T is on a majority, so it is at or
  * below the cut, and in the copy. A write in a later term needs a new leader, and then the seal fails, as just shown.
@@ -131,7 +144,7 @@
  *       A's seal, so the copy is still complete. It seals in 2007 and becomes active.
  *   <li>If B and C have elected B in term 1008, Consul accepts writes again, and B overwrites A's last two entries. A
  *       late seal from the crashed leader has term 1007, and is rejected. The successor sees an entry of term 1008, and
- *       returns to {@code standby}. The copy is never used.
+ *       returns to {@code standby}. The copy is never served.
  * </ul>
  *
  * <h2>The handback</h2>
@@ -141,11 +154,13 @@
  *   <li>Hold, and wait for the writes in flight. Praetor's state is now final.
  *   <li>Install it as a snapshot on at least a majority. The snapshot contains the seal, so Consul still cannot elect.
  *   <li>Commit {@code unsealing}, with the servers that installed it.
- *   <li>Unseal those servers, naming only them as voters, and send one of them TimeoutNow.
+ *   <li>Unseal those servers, naming only them as voters, and send one of them TimeoutNow. Any other server may have an
+ *       old state. It cannot win an election even if it was never sealed, because the new voters are a majority and do
+ *       not vote for it.
  *   <li>When a log has an entry in a term above U, Consul has a leader. Commit {@code standby}.
  * </ol>
  *
- * <p><b>Why there is one writer.</b> Praetor stops accepting writes at step 4, before any server is unsealed. It never
+ * <p><b>Why there is one writer.</b> Praetor leaves {@code active} at step 4, before any server is unsealed. It never
  * returns from {@code unsealing} to {@code active}, because an unseal that seemed to fail may have arrived.
  *
  * <p><b>Why no write is lost.</b> Praetor accepts no write between steps 2 and 4: the hold lasts as long as its leader
@@ -162,9 +177,12 @@
  *   <li><b>In {@code standby}</b> (takeover steps 1 to 4), the attempt has sealed nothing. It ends, the heartbeats
  *       stop, and Consul elects a leader.
  *   <li><b>In {@code sealing}</b>, any number of servers may be sealed, so Praetor can neither proceed nor give up
- *       without looking. It returns to {@code standby} if Consul has elected a leader. Otherwise it fences in a new
- *       term, and seals again if a majority's logs are unchanged except for seals. A write acknowledged in the meantime
- *       would be on a majority, and so in one of those logs. Until one case applies, it retries.
+ *       without looking. It returns to {@code standby} if a log ends in a term above the <em>last</em> reserved one.
+ *       Only an elected leader writes such an entry, so a majority has voted in that term and rejects every late seal.
+ *       An entry in a lower term is no proof, because a later attempt may have sealed a majority.
+ *       Without that proof, Praetor fences the servers that respond in a new term, and seals again if a majority's logs
+ *       are unchanged except for seals. A write acknowledged in the meantime would be on a majority, and so in one of
+ *       those logs. The same goes for a change of voters. Until one case applies, it retries.
  *   <li><b>In {@code active}</b> (including handback steps 1 to 3), Consul stays sealed through restarts and
  *       partitions. A minority that missed the seal cannot elect a leader. A failed handback just ends the hold.
  *   <li><b>In {@code unsealing}</b>, Praetor repeats steps 5 and 6 until they succeed.
@@ -180,7 +198,7 @@
  *   <li>Consul's Raft library follows the rules above. The preflight allows only a tested release.
  *   <li>Servers keep their disks. Nobody restores an old data directory, bootstraps Consul again or overrides its
  *       voters with {@code peers.json}, any of which would remove a seal.
- *   <li>Only one Praetor cluster takes over. The preflight rejects standbys that have formed separate clusters.
+ *   <li>Only one Praetor cluster takes over. The preflight fails if Praetor's servers form separate clusters.
  *   <li>Consul's own elections, which raise its term by one each, do not land on a term that Praetor reserves. The gap
  *       of 1,000 is there for this.
  * </ul>
@@ -206,8 +224,9 @@
  * <h2>The code</h2>
  *
  * {@link Migration} is the entry point. {@link Takeover} runs takeover steps 1 to 5 and {@link Sealing} the rest;
- * {@link Handback} runs handback steps 1 to 4 and {@link Unsealing} the rest. {@link FollowerSync} runs while Praetor
- * is active, and {@link MigrationStore} commits the record.
+ * {@link Handback} runs handback steps 1 to 4 and {@link Unsealing} the rest. While Praetor is active,
+ * {@link FollowerSync} sends the sealed servers snapshots for their stale reads. {@link MigrationStore} commits the
+ * record.
  *
  * <p>The package has no I/O, threads or clock: it receives the time in milliseconds, and requests {@link Effects}. That
  * lets {@code MigrationSimulationTest} run it against a model of Consul's Raft library with a fault at every step, and
