@@ -117,7 +117,7 @@ public final class FeatureGate extends ForwardingConsensus {
         if (used.containsAll(supported)) {
             return Reply.of(List.copyOf(used));
         }
-        return surveyor.statsPoller().map(survey -> {
+        return surveyor.survey().map(survey -> {
             NavigableSet<String> names = UsedFeatures.names(raft.snapshot());
             supported.stream().filter(survey::lists).forEach(names::add);
             return List.copyOf(names);
@@ -158,7 +158,7 @@ public final class FeatureGate extends ForwardingConsensus {
     public Reply<Boolean> isSupportedByLiveServers(Feature feature) {
         return isOpen(feature)
                 ? Reply.of(true)
-                : surveyor.statsPoller()
+                : surveyor.survey()
                         .map(survey -> survey.reports().values().stream()
                                 .allMatch(report ->
                                         !report.responded() || report.features().contains(feature.name())));
@@ -207,7 +207,7 @@ public final class FeatureGate extends ForwardingConsensus {
 
     /** Asks the servers for their features, and fails unless the result passes the test or the feature is in use. */
     private Reply<Void> survey(Feature feature, BiPredicate<Survey, String> test) {
-        return surveyor.statsPoller()
+        return surveyor.survey()
                 .then(survey -> test.test(survey, feature.name()) || isOpen(feature)
                         ? Reply.done()
                         : Reply.failed(

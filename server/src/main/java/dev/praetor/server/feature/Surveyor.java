@@ -39,7 +39,7 @@ final class Surveyor {
     }
 
     /** Returns the result of a survey that starts after this call. The reply never fails. */
-    Reply<Survey> statsPoller() {
+    Reply<Survey> survey() {
         PendingReply<Survey> reply = new PendingReply<>();
         executor.execute(() -> {
             waiting.add(reply);
