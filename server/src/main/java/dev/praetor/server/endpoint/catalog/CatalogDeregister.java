@@ -15,13 +15,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 
 /** Deregisters a service, a check or a whole node. Succeeds even if it does not exist. */
-public final class CatalogDeregister implements ServiceMethod<DeregisterRequest, Nothing> {
-
-    private final Proposals proposals;
-
-    public CatalogDeregister(Proposals proposals) {
-        this.proposals = proposals;
-    }
+public record CatalogDeregister(Proposals proposals) implements ServiceMethod<DeregisterRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(DeregisterRequest request, Permissions permissions) {

@@ -22,19 +22,10 @@ import java.util.TreeMap;
 /**
  * Lists the local datacenter and those with servers in the WAN pool that have not left. Sorted by median server
  * distance, then by name (semantics.md 7.6).
+ *
+ * @param datacenter the local datacenter
  */
-public final class CatalogListDatacenters implements ServiceMethod<DatacentersRequest, List<String>> {
-
-    private final Pools pools;
-    private final String datacenter;
-
-    /**
-     * @param datacenter the local datacenter
-     */
-    public CatalogListDatacenters(Pools pools, String datacenter) {
-        this.pools = pools;
-        this.datacenter = datacenter;
-    }
+public record CatalogListDatacenters(Pools pools, String datacenter) implements ServiceMethod<DatacentersRequest, List<String>> {
 
     @Override
     public Reply<RpcResponse<List<String>>> call(DatacentersRequest request, Permissions permissions) {

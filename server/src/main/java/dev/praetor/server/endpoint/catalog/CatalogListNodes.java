@@ -21,18 +21,10 @@ import java.util.List;
 import java.util.Map;
 
 /** Lists nodes, filtered by metadata. */
-public final class CatalogListNodes implements ServiceMethod<DCSpecificRequest, IndexedNodes> {
+public record CatalogListNodes(Watches watches, DistanceSorter sorter) implements ServiceMethod<DCSpecificRequest, IndexedNodes> {
 
     private static final DistanceSorter.Rows<IndexedNodes, Node> ROWS = new DistanceSorter.Rows<>(
             IndexedNodes::nodes, Node::node, (response, sorted) -> new IndexedNodes(sorted, response.meta()));
-
-    private final Watches watches;
-    private final DistanceSorter sorter;
-
-    public CatalogListNodes(Watches watches, DistanceSorter sorter) {
-        this.watches = watches;
-        this.sorter = sorter;
-    }
 
     @Override
     public Reply<RpcResponse<IndexedNodes>> call(DCSpecificRequest request, Permissions permissions) {

@@ -26,13 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Lists service names, each with the tags of its instances. */
-public final class CatalogListServices implements ServiceMethod<DCSpecificRequest, IndexedServices> {
-
-    private final Watches watches;
-
-    public CatalogListServices(Watches watches) {
-        this.watches = watches;
-    }
+public record CatalogListServices(Watches watches) implements ServiceMethod<DCSpecificRequest, IndexedServices> {
 
     @Override
     public Reply<RpcResponse<IndexedServices>> call(DCSpecificRequest request, Permissions permissions) {

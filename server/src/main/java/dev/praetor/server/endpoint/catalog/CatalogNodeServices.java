@@ -23,13 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a node, by name or ID, and its services keyed by ID. Returns nothing if the node is unknown. */
-public final class CatalogNodeServices implements ServiceMethod<NodeSpecificRequest, IndexedNodeServices> {
-
-    private final Watches watches;
-
-    public CatalogNodeServices(Watches watches) {
-        this.watches = watches;
-    }
+public record CatalogNodeServices(Watches watches) implements ServiceMethod<NodeSpecificRequest, IndexedNodeServices> {
 
     @Override
     public Reply<RpcResponse<IndexedNodeServices>> call(NodeSpecificRequest request, Permissions permissions) {

@@ -31,20 +31,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Registers a node, a service and checks in one command (semantics.md 4.1, http-api.md 2.3.1). */
-public final class CatalogRegister implements ServiceMethod<RegisterRequest, Nothing> {
-
-    private final Proposals proposals;
-    private final VirtualIpActivation virtualIps;
-    private final BooleanSupplier agentlessReserved;
-    private final Pool lan;
-
-    public CatalogRegister(
-            Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved, Pool lan) {
-        this.proposals = proposals;
-        this.virtualIps = virtualIps;
-        this.agentlessReserved = agentlessReserved;
-        this.lan = lan;
-    }
+public record CatalogRegister(Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved, Pool lan) implements ServiceMethod<RegisterRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions permissions) {

@@ -29,20 +29,12 @@ import java.util.List;
  * Lists the instances of a service, or its mesh endpoints, with their nodes. Without a service name, lists the
  * instances at an address.
  */
-public final class CatalogServiceNodes implements ServiceMethod<ServiceSpecificRequest, IndexedServiceNodes> {
+public record CatalogServiceNodes(Watches watches, DistanceSorter sorter) implements ServiceMethod<ServiceSpecificRequest, IndexedServiceNodes> {
 
     private static final DistanceSorter.Rows<IndexedServiceNodes, ServiceNode> ROWS = new DistanceSorter.Rows<>(
             IndexedServiceNodes::serviceNodes,
             ServiceNode::node,
             (response, sorted) -> new IndexedServiceNodes(sorted, response.meta()));
-
-    private final Watches watches;
-    private final DistanceSorter sorter;
-
-    public CatalogServiceNodes(Watches watches, DistanceSorter sorter) {
-        this.watches = watches;
-        this.sorter = sorter;
-    }
 
     @Override
     public Reply<RpcResponse<IndexedServiceNodes>> call(ServiceSpecificRequest request, Permissions permissions) {

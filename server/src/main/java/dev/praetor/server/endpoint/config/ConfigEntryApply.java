@@ -16,15 +16,7 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 
 /** Writes a config entry. Returns true if it was written or an identical entry already exists. */
-public final class ConfigEntryApply implements ServiceMethod<ConfigEntryRequest, Boolean> {
-
-    private final Proposals proposals;
-    private final VirtualIpActivation virtualIps;
-
-    public ConfigEntryApply(Proposals proposals, VirtualIpActivation virtualIps) {
-        this.proposals = proposals;
-        this.virtualIps = virtualIps;
-    }
+public record ConfigEntryApply(Proposals proposals, VirtualIpActivation virtualIps) implements ServiceMethod<ConfigEntryRequest, Boolean> {
 
     @Override
     public Reply<RpcResponse<Boolean>> call(ConfigEntryRequest request, Permissions permissions) {

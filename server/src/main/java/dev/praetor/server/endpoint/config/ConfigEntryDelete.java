@@ -12,13 +12,7 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 
 /** Deletes a config entry. Succeeds even if it does not exist. */
-public final class ConfigEntryDelete implements ServiceMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> {
-
-    private final Proposals proposals;
-
-    public ConfigEntryDelete(Proposals proposals) {
-        this.proposals = proposals;
-    }
+public record ConfigEntryDelete(Proposals proposals) implements ServiceMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> {
 
     @Override
     public Reply<RpcResponse<ConfigEntryDeleteResponse>> call(ConfigEntryRequest request, Permissions permissions) {

@@ -12,15 +12,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.GetConfigEntry;
 
 /** Reads one config entry. */
-final class ConfigEntryGet implements ServiceMethod<ConfigEntryQuery, ConfigEntryResponse> {
-
-    private final Watches watches;
-    private final StatusBarrier status;
-
-    ConfigEntryGet(Watches watches, StatusBarrier status) {
-        this.watches = watches;
-        this.status = status;
-    }
+record ConfigEntryGet(Watches watches, StatusBarrier status) implements ServiceMethod<ConfigEntryQuery, ConfigEntryResponse> {
 
     @Override
     public Reply<RpcResponse<ConfigEntryResponse>> call(ConfigEntryQuery request, Permissions permissions) {

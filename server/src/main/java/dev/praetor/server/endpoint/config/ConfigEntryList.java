@@ -19,15 +19,7 @@ import dev.praetor.state.config.ListConfigEntries;
 import java.util.List;
 
 /** Lists the config entries of one kind or of all kinds. Only {@code service-defaults} supports filtering. */
-final class ConfigEntryList implements ServiceMethod<ConfigEntryQuery, IndexedConfigEntries> {
-
-    private final Watches watches;
-    private final StatusBarrier status;
-
-    ConfigEntryList(Watches watches, StatusBarrier status) {
-        this.watches = watches;
-        this.status = status;
-    }
+record ConfigEntryList(Watches watches, StatusBarrier status) implements ServiceMethod<ConfigEntryQuery, IndexedConfigEntries> {
 
     @Override
     public Reply<RpcResponse<IndexedConfigEntries>> call(ConfigEntryQuery request, Permissions permissions) {

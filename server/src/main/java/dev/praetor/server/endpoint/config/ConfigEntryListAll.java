@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** Lists the config entries of several kinds, for replication to other datacenters. */
-public final class ConfigEntryListAll implements ServiceMethod<ConfigEntryListAllRequest, IndexedGenericConfigEntries> {
+public record ConfigEntryListAll(Watches watches) implements ServiceMethod<ConfigEntryListAllRequest, IndexedGenericConfigEntries> {
 
     /** Old Consul servers send no kinds and support only these. */
     private static final List<String> LEGACY_KINDS = List.of(
@@ -25,12 +25,6 @@ public final class ConfigEntryListAll implements ServiceMethod<ConfigEntryListAl
             EntryKind.SERVICE_RESOLVER.text(),
             EntryKind.INGRESS_GATEWAY.text(),
             EntryKind.TERMINATING_GATEWAY.text());
-
-    private final Watches watches;
-
-    public ConfigEntryListAll(Watches watches) {
-        this.watches = watches;
-    }
 
     @Override
     public Reply<RpcResponse<IndexedGenericConfigEntries>> call(

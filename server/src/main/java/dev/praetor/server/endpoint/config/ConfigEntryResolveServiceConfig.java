@@ -15,15 +15,7 @@ import dev.praetor.state.config.ResolveServiceConfig;
 import dev.praetor.state.config.Tracked;
 
 /** Resolves the central configuration of a proxy or gateway. */
-final class ConfigEntryResolveServiceConfig implements ServiceMethod<ServiceConfigRequest, ServiceConfigResponse> {
-
-    private final Watches watches;
-    private final Proposals proposals;
-
-    ConfigEntryResolveServiceConfig(Watches watches, Proposals proposals) {
-        this.watches = watches;
-        this.proposals = proposals;
-    }
+record ConfigEntryResolveServiceConfig(Watches watches, Proposals proposals) implements ServiceMethod<ServiceConfigRequest, ServiceConfigResponse> {
 
     @Override
     public Reply<RpcResponse<ServiceConfigResponse>> call(ServiceConfigRequest request, Permissions permissions) {

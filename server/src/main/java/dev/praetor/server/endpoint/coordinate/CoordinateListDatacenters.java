@@ -20,13 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Lists the WAN coordinates of the servers in all datacenters. The list is empty without a WAN pool. */
-public final class CoordinateListDatacenters implements ServiceMethod<Nothing, List<DatacenterMap>> {
-
-    private final Pools pools;
-
-    public CoordinateListDatacenters(Pools pools) {
-        this.pools = pools;
-    }
+public record CoordinateListDatacenters(Pools pools) implements ServiceMethod<Nothing, List<DatacenterMap>> {
 
     @Override
     public Reply<RpcResponse<List<DatacenterMap>>> call(Nothing request, Permissions permissions) {

@@ -12,13 +12,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.coordinate.ListCoordinates;
 
 /** Reads the coordinates of all nodes. */
-public final class CoordinateListNodes implements ServiceMethod<DCSpecificRequest, IndexedCoordinates> {
-
-    private final Watches watches;
-
-    public CoordinateListNodes(Watches watches) {
-        this.watches = watches;
-    }
+public record CoordinateListNodes(Watches watches) implements ServiceMethod<DCSpecificRequest, IndexedCoordinates> {
 
     @Override
     public Reply<RpcResponse<IndexedCoordinates>> call(DCSpecificRequest request, Permissions permissions) {

@@ -11,13 +11,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.coordinate.ListNodeCoordinates;
 
 /** Reads a node's coordinates, one per network segment. */
-public final class CoordinateNode implements ServiceMethod<NodeSpecificRequest, IndexedCoordinates> {
-
-    private final Watches watches;
-
-    public CoordinateNode(Watches watches) {
-        this.watches = watches;
-    }
+public record CoordinateNode(Watches watches) implements ServiceMethod<NodeSpecificRequest, IndexedCoordinates> {
 
     @Override
     public Reply<RpcResponse<IndexedCoordinates>> call(NodeSpecificRequest request, Permissions permissions) {

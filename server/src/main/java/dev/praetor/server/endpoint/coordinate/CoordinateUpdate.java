@@ -15,13 +15,7 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
 
 /** Queues a node's coordinate for a batched write. It is dropped at that point if the node does not exist. */
-public final class CoordinateUpdate implements ServiceMethod<CoordinateUpdateRequest, Nothing> {
-
-    private final CoordinateUpdates updates;
-
-    public CoordinateUpdate(CoordinateUpdates updates) {
-        this.updates = updates;
-    }
+public record CoordinateUpdate(CoordinateUpdates updates) implements ServiceMethod<CoordinateUpdateRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(CoordinateUpdateRequest request, Permissions permissions) {

@@ -18,20 +18,12 @@ import dev.praetor.state.catalog.ListChecksInState;
 import dev.praetor.state.table.Scope;
 
 /** Lists the checks with a given status, or all checks. */
-public final class HealthChecksInState implements ServiceMethod<ChecksInStateRequest, IndexedHealthChecks> {
+public record HealthChecksInState(Watches watches, DistanceSorter sorter) implements ServiceMethod<ChecksInStateRequest, IndexedHealthChecks> {
 
-    private static final DistanceSorter.Rows<IndexedHealthChecks, HealthCheck> ROWS = new DistanceSorter.Rows<>(
+    static final DistanceSorter.Rows<IndexedHealthChecks, HealthCheck> ROWS = new DistanceSorter.Rows<>(
             IndexedHealthChecks::healthChecks,
             HealthCheck::node,
             (response, sorted) -> new IndexedHealthChecks(sorted, response.meta()));
-
-    private final Watches watches;
-    private final DistanceSorter sorter;
-
-    public HealthChecksInState(Watches watches, DistanceSorter sorter) {
-        this.watches = watches;
-        this.sorter = sorter;
-    }
 
     @Override
     public Reply<RpcResponse<IndexedHealthChecks>> call(ChecksInStateRequest request, Permissions permissions) {

@@ -16,13 +16,7 @@ import dev.praetor.state.catalog.ListNodeChecks;
 import dev.praetor.state.table.Scope;
 
 /** Reads the checks of a node and of the services on it. */
-public final class HealthNodeChecks implements ServiceMethod<NodeSpecificRequest, IndexedHealthChecks> {
-
-    private final Watches watches;
-
-    public HealthNodeChecks(Watches watches) {
-        this.watches = watches;
-    }
+public record HealthNodeChecks(Watches watches) implements ServiceMethod<NodeSpecificRequest, IndexedHealthChecks> {
 
     @Override
     public Reply<RpcResponse<IndexedHealthChecks>> call(NodeSpecificRequest request, Permissions permissions) {

@@ -1,7 +1,6 @@
 package dev.praetor.server.endpoint.health;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckSelectors;
 import dev.praetor.model.catalog.IndexedHealthChecks;
 import dev.praetor.model.request.ServiceSpecificRequest;
@@ -18,20 +17,7 @@ import dev.praetor.state.catalog.ListServiceChecks;
 import dev.praetor.state.table.Scope;
 
 /** Reads the checks of a service's instances. */
-public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificRequest, IndexedHealthChecks> {
-
-    private static final DistanceSorter.Rows<IndexedHealthChecks, HealthCheck> ROWS = new DistanceSorter.Rows<>(
-            IndexedHealthChecks::healthChecks,
-            HealthCheck::node,
-            (response, sorted) -> new IndexedHealthChecks(sorted, response.meta()));
-
-    private final Watches watches;
-    private final DistanceSorter sorter;
-
-    public HealthServiceChecks(Watches watches, DistanceSorter sorter) {
-        this.watches = watches;
-        this.sorter = sorter;
-    }
+public record HealthServiceChecks(Watches watches, DistanceSorter sorter) implements ServiceMethod<ServiceSpecificRequest, IndexedHealthChecks> {
 
     @Override
     public Reply<RpcResponse<IndexedHealthChecks>> call(ServiceSpecificRequest request, Permissions permissions) {
@@ -49,6 +35,6 @@ public final class HealthServiceChecks implements ServiceMethod<ServiceSpecificR
                                 .filteredByNodeMeta(permissions, Filters.orEmpty(request.nodeMetaFilters())),
                         request.options()),
                 request.source(),
-                ROWS);
+                HealthChecksInState.ROWS);
     }
 }

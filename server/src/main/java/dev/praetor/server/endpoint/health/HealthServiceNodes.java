@@ -31,21 +31,13 @@ import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /** Lists the instances of a service, or its mesh endpoints, with their nodes and checks. */
-public final class HealthServiceNodes implements ServiceMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> {
+public record HealthServiceNodes(Watches watches, DistanceSorter sorter) implements ServiceMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> {
 
     private static final DistanceSorter.Rows<IndexedCheckServiceNodes, CheckServiceNode> ROWS =
             new DistanceSorter.Rows<>(
                     IndexedCheckServiceNodes::nodes,
                     HealthServiceNodes::node,
                     (response, sorted) -> new IndexedCheckServiceNodes(sorted, response.meta()));
-
-    private final Watches watches;
-    private final DistanceSorter sorter;
-
-    public HealthServiceNodes(Watches watches, DistanceSorter sorter) {
-        this.watches = watches;
-        this.sorter = sorter;
-    }
 
     @Override
     public Reply<RpcResponse<IndexedCheckServiceNodes>> call(ServiceSpecificRequest request, Permissions permissions) {

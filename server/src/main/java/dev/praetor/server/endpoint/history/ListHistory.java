@@ -36,18 +36,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists history records, or with {@code diff} their net effect on each object. */
-final class ListHistory implements ServiceMethod<HistoryRequest, IndexedHistory> {
+record ListHistory(JournalReads reads, ServerContext context) implements ServiceMethod<HistoryRequest, IndexedHistory> {
 
     /** Streams read oldest first, and each holds a page until its client has taken it. */
     private static final int STREAM_PAGE_BYTES = 512 << 10;
-
-    private final JournalReads reads;
-    private final ServerContext context;
-
-    ListHistory(JournalReads reads, ServerContext context) {
-        this.reads = reads;
-        this.context = context;
-    }
 
     @Override
     public Reply<RpcResponse<IndexedHistory>> call(HistoryRequest request, Permissions permissions) {

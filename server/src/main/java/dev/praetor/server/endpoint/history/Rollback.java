@@ -35,19 +35,7 @@ import java.util.Collection;
  * Restores keys or a config entry to their content at a point, in one write. Other writes to the selection
  * wait while the final plan is made and applied. It uses commands that every release knows.
  */
-final class Rollback implements ServiceMethod<RollbackRequest, RollbackResponse> {
-
-    private final JournalReads reads;
-    private final Proposals proposals;
-    private final PrimarySettings primary;
-    private final boolean keyList;
-
-    Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary, boolean keyList) {
-        this.reads = reads;
-        this.proposals = proposals;
-        this.primary = primary;
-        this.keyList = keyList;
-    }
+record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary, boolean keyList) implements ServiceMethod<RollbackRequest, RollbackResponse> {
 
     @Override
     public Reply<RpcResponse<RollbackResponse>> call(RollbackRequest request, Permissions permissions) {

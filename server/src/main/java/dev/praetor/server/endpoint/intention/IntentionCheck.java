@@ -21,19 +21,10 @@ import java.util.List;
 /**
  * Checks whether one service may connect to another. Requires only read access to the destination service, because the
  * response does not reveal the intentions.
+ *
+ * @param allowByDefault whether to allow a connection that matches no intention
  */
-public final class IntentionCheck implements ServiceMethod<IntentionQueryRequest, IntentionQueryCheckResponse> {
-
-    private final Consensus consensus;
-    private final boolean allowByDefault;
-
-    /**
-     * @param allowByDefault whether to allow a connection that matches no intention
-     */
-    public IntentionCheck(Consensus consensus, boolean allowByDefault) {
-        this.consensus = consensus;
-        this.allowByDefault = allowByDefault;
-    }
+public record IntentionCheck(Consensus consensus, boolean allowByDefault) implements ServiceMethod<IntentionQueryRequest, IntentionQueryCheckResponse> {
 
     @Override
     public Reply<RpcResponse<IntentionQueryCheckResponse>> call(

@@ -22,17 +22,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one intention, by ID or by source and destination name. */
-public final class IntentionGet implements ServiceMethod<IntentionQueryRequest, IndexedIntentions> {
+public record IntentionGet(Watches watches, Proposals proposals) implements ServiceMethod<IntentionQueryRequest, IndexedIntentions> {
 
     private static final String NOT_FOUND = "Intention not found";
-
-    private final Watches watches;
-    private final Proposals proposals;
-
-    public IntentionGet(Watches watches, Proposals proposals) {
-        this.watches = watches;
-        this.proposals = proposals;
-    }
 
     @Override
     public Reply<RpcResponse<IndexedIntentions>> call(IntentionQueryRequest request, Permissions permissions) {

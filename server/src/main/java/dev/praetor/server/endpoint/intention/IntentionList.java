@@ -17,13 +17,7 @@ import dev.praetor.state.config.ListIntentions;
 import java.util.List;
 
 /** Lists all intentions in order of precedence. */
-public final class IntentionList implements ServiceMethod<IntentionListRequest, IndexedIntentions> {
-
-    private final Watches watches;
-
-    public IntentionList(Watches watches) {
-        this.watches = watches;
-    }
+public record IntentionList(Watches watches) implements ServiceMethod<IntentionListRequest, IndexedIntentions> {
 
     @Override
     public Reply<RpcResponse<IndexedIntentions>> call(IntentionListRequest request, Permissions permissions) {

@@ -12,13 +12,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.SummarizeCatalog;
 
 /** Summarizes the catalog. Never blocks (http-api.md row 155). */
-public final class InternalCatalogOverview implements ServiceMethod<DCSpecificRequest, CatalogSummary> {
-
-    private final Watches watches;
-
-    public InternalCatalogOverview(Watches watches) {
-        this.watches = watches;
-    }
+public record InternalCatalogOverview(Watches watches) implements ServiceMethod<DCSpecificRequest, CatalogSummary> {
 
     @Override
     public Reply<RpcResponse<CatalogSummary>> call(DCSpecificRequest request, Permissions permissions) {

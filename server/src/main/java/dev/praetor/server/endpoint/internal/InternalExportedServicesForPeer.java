@@ -17,13 +17,7 @@ import dev.praetor.state.peering.PeeringQueries;
 import java.util.List;
 
 /** Lists the services exported to a peer. A token with {@code mesh:write} sees all of them. */
-public final class InternalExportedServicesForPeer implements ServiceMethod<ServiceDumpRequest, IndexedServiceList> {
-
-    private final Watches watches;
-
-    public InternalExportedServicesForPeer(Watches watches) {
-        this.watches = watches;
-    }
+public record InternalExportedServicesForPeer(Watches watches) implements ServiceMethod<ServiceDumpRequest, IndexedServiceList> {
 
     @Override
     public Reply<RpcResponse<IndexedServiceList>> call(ServiceDumpRequest request, Permissions permissions) {

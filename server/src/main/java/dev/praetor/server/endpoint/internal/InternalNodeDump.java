@@ -19,13 +19,7 @@ import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /** Reads all nodes with their services and checks. */
-public final class InternalNodeDump implements ServiceMethod<DCSpecificRequest, IndexedNodeDump> {
-
-    private final Watches watches;
-
-    public InternalNodeDump(Watches watches) {
-        this.watches = watches;
-    }
+public record InternalNodeDump(Watches watches) implements ServiceMethod<DCSpecificRequest, IndexedNodeDump> {
 
     @Override
     public Reply<RpcResponse<IndexedNodeDump>> call(DCSpecificRequest request, Permissions permissions) {

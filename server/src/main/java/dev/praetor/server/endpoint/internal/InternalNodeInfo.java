@@ -14,13 +14,7 @@ import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /** Reads a node with its services and checks. */
-public final class InternalNodeInfo implements ServiceMethod<NodeSpecificRequest, IndexedNodeDump> {
-
-    private final Watches watches;
-
-    public InternalNodeInfo(Watches watches) {
-        this.watches = watches;
-    }
+public record InternalNodeInfo(Watches watches) implements ServiceMethod<NodeSpecificRequest, IndexedNodeDump> {
 
     @Override
     public Reply<RpcResponse<IndexedNodeDump>> call(NodeSpecificRequest request, Permissions permissions) {

@@ -27,16 +27,10 @@ import org.jspecify.annotations.Nullable;
  * Lists all service instances, or those of one kind, with their nodes and checks. Also lists the services of all
  * gateways.
  */
-public final class InternalServiceDump implements ServiceMethod<ServiceDumpRequest, IndexedNodesWithGateways> {
+public record InternalServiceDump(Watches watches) implements ServiceMethod<ServiceDumpRequest, IndexedNodesWithGateways> {
 
     private static final AclFilter<DumpServices.Dump> READABLE =
             new AclFilter<>(List.of(Resource.NODE, Resource.SERVICE), InternalServiceDump::readable);
-
-    private final Watches watches;
-
-    public InternalServiceDump(Watches watches) {
-        this.watches = watches;
-    }
 
     @Override
     public Reply<RpcResponse<IndexedNodesWithGateways>> call(ServiceDumpRequest request, Permissions permissions) {

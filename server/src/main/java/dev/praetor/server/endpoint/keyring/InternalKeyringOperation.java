@@ -22,21 +22,10 @@ import java.util.List;
 /**
  * Runs a keyring operation on the WAN pool, then on the LAN pool, and then forwards it to every other datacenter
  * (wire-gossip.md section 9). Any server can handle it, even without a leader.
+ *
+ * @param datacenter the local datacenter
  */
-public final class InternalKeyringOperation implements ServiceMethod<KeyringRequest, KeyringResponses> {
-
-    private final Pools pools;
-    private final String datacenter;
-    private final DatacenterCalls remoteDatacenters;
-
-    /**
-     * @param datacenter the local datacenter
-     */
-    public InternalKeyringOperation(Pools pools, String datacenter, DatacenterCalls remoteDatacenters) {
-        this.pools = pools;
-        this.datacenter = datacenter;
-        this.remoteDatacenters = remoteDatacenters;
-    }
+public record InternalKeyringOperation(Pools pools, String datacenter, DatacenterCalls remoteDatacenters) implements ServiceMethod<KeyringRequest, KeyringResponses> {
 
     @Override
     public Reply<RpcResponse<KeyringResponses>> call(KeyringRequest request, Permissions permissions) {

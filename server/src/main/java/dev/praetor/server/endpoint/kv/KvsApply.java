@@ -16,18 +16,10 @@ import dev.praetor.state.modules.MessageType;
  * returns false (wire-rpc.md section 5). Acquiring a key during its lock delay returns false for any session, without
  * proposing a command (semantics.md 2.6, 2.9).
  */
-public final class KvsApply implements ServiceMethod<KVSRequest, Boolean> {
+public record KvsApply(Proposals proposals, LockDelays lockDelays) implements ServiceMethod<KVSRequest, Boolean> {
 
     private static final String DELETE_TREE = "delete-tree";
     private static final String LOCK = "lock";
-
-    private final Proposals proposals;
-    private final LockDelays lockDelays;
-
-    public KvsApply(Proposals proposals, LockDelays lockDelays) {
-        this.proposals = proposals;
-        this.lockDelays = lockDelays;
-    }
 
     @Override
     public Reply<RpcResponse<Boolean>> call(KVSRequest request, Permissions permissions) {

@@ -17,15 +17,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** Reads one key. A miss returns no entries but still has an index. */
-public final class KvsGet implements ServiceMethod<KeyRequest, IndexedDirEntries> {
-
-    private final Consensus consensus;
-    private final Watches watches;
-
-    public KvsGet(Consensus consensus, Watches watches) {
-        this.consensus = consensus;
-        this.watches = watches;
-    }
+public record KvsGet(Consensus consensus, Watches watches) implements ServiceMethod<KeyRequest, IndexedDirEntries> {
 
     @Override
     public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions permissions) {

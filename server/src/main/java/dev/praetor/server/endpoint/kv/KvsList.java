@@ -13,21 +13,12 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.kv.ListEntries;
 
-/** Reads all keys under a prefix, with their values. */
-public final class KvsList implements ServiceMethod<KeyRequest, IndexedDirEntries> {
-
-    private final Consensus consensus;
-    private final Watches watches;
-    private final boolean keyList;
-
-    /**
-     * @param keyList whether listing requires {@code list} access ({@code acl.enable_key_list_policy})
-     */
-    public KvsList(Consensus consensus, Watches watches, boolean keyList) {
-        this.consensus = consensus;
-        this.watches = watches;
-        this.keyList = keyList;
-    }
+/**
+ * Reads all keys under a prefix, with their values.
+ *
+ * @param keyList whether listing requires {@code list} access ({@code acl.enable_key_list_policy})
+ */
+public record KvsList(Consensus consensus, Watches watches, boolean keyList) implements ServiceMethod<KeyRequest, IndexedDirEntries> {
 
     @Override
     public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions permissions) {

@@ -21,21 +21,12 @@ import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
 import java.util.List;
 
-/** Lists the key names under a prefix, collapsing names that are equal up to a separator (semantics.md 2.11). */
-public final class KvsListKeys implements ServiceMethod<KeyListRequest, IndexedKeyList> {
-
-    private final Consensus consensus;
-    private final Watches watches;
-    private final boolean keyList;
-
-    /**
-     * @param keyList whether listing requires {@code list} access ({@code acl.enable_key_list_policy})
-     */
-    public KvsListKeys(Consensus consensus, Watches watches, boolean keyList) {
-        this.consensus = consensus;
-        this.watches = watches;
-        this.keyList = keyList;
-    }
+/**
+ * Lists the key names under a prefix, collapsing names that are equal up to a separator (semantics.md 2.11).
+ *
+ * @param keyList whether listing requires {@code list} access ({@code acl.enable_key_list_policy})
+ */
+public record KvsListKeys(Consensus consensus, Watches watches, boolean keyList) implements ServiceMethod<KeyListRequest, IndexedKeyList> {
 
     @Override
     public Reply<RpcResponse<IndexedKeyList>> call(KeyListRequest request, Permissions permissions) {

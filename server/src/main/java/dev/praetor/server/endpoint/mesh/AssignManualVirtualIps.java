@@ -23,17 +23,11 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Replaces a service's manual virtual IPs (http-api.md row 160). */
-final class AssignManualVirtualIps implements ServiceMethod<ManualVirtualIpsRequest, ManualVirtualIpsResponse> {
+record AssignManualVirtualIps(Proposals proposals) implements ServiceMethod<ManualVirtualIpsRequest, ManualVirtualIpsResponse> {
 
     private static final int MAX_ADDRESSES = 8;
     private static final Pattern IPV4 =
             Pattern.compile("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)");
-
-    private final Proposals proposals;
-
-    AssignManualVirtualIps(Proposals proposals) {
-        this.proposals = proposals;
-    }
 
     @Override
     public Reply<RpcResponse<ManualVirtualIpsResponse>> call(ManualVirtualIpsRequest request, Permissions permissions) {

@@ -15,24 +15,15 @@ import dev.praetor.server.endpoint.Responses;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Lists the Raft peers. They report the same protocol version as Consul 1.21 servers. */
-public final class OperatorRaftConfiguration implements ServiceMethod<DCSpecificRequest, RaftConfigurationResponse> {
+/**
+ * Lists the Raft peers. They report the same protocol version as Consul 1.21 servers.
+ *
+ * @param autopilot supplies the other servers' last log indexes
+ * @param nodeNames maps a node ID to its name, or to {@code (unknown)}
+ */
+public record OperatorRaftConfiguration(Consensus consensus, Autopilot autopilot, UnaryOperator<String> nodeNames) implements ServiceMethod<DCSpecificRequest, RaftConfigurationResponse> {
 
     private static final String PROTOCOL_VERSION = "3";
-
-    private final Consensus consensus;
-    private final Autopilot autopilot;
-    private final UnaryOperator<String> nodeNames;
-
-    /**
-     * @param autopilot supplies the other servers' last log indexes
-     * @param nodeNames maps a node ID to its name, or to {@code (unknown)}
-     */
-    public OperatorRaftConfiguration(Consensus consensus, Autopilot autopilot, UnaryOperator<String> nodeNames) {
-        this.consensus = consensus;
-        this.autopilot = autopilot;
-        this.nodeNames = nodeNames;
-    }
 
     @Override
     public Reply<RpcResponse<RaftConfigurationResponse>> call(DCSpecificRequest request, Permissions permissions) {

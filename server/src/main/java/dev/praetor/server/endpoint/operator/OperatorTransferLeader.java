@@ -12,19 +12,12 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 import org.jspecify.annotations.Nullable;
 
-/** Transfers leadership to the given voter, or to the best candidate (http-api.md row 112). */
-public final class OperatorTransferLeader implements ServiceMethod<LeaderTransferRequest, Boolean> {
-
-    private final Consensus consensus;
-    private final String self;
-
-    /**
-     * @param self this server's node ID
-     */
-    public OperatorTransferLeader(Consensus consensus, String self) {
-        this.consensus = consensus;
-        this.self = self;
-    }
+/**
+ * Transfers leadership to the given voter, or to the best candidate (http-api.md row 112).
+ *
+ * @param self this server's node ID
+ */
+public record OperatorTransferLeader(Consensus consensus, String self) implements ServiceMethod<LeaderTransferRequest, Boolean> {
 
     @Override
     public Reply<RpcResponse<Boolean>> call(LeaderTransferRequest request, Permissions permissions) {

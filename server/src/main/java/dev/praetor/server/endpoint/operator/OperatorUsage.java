@@ -27,17 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Reports catalog usage for this datacenter or for all (http-api.md row 118). As in Consul, the server responds from
  * its own state even without a leader, and only the leader can serve a consistent read.
  */
-public final class OperatorUsage implements ServiceMethod<OperatorUsageRequest, Usage> {
-
-    private final Watches watches;
-    private final String datacenter;
-    private final DatacenterCalls remoteDatacenters;
-
-    public OperatorUsage(Watches watches, String datacenter, DatacenterCalls remoteDatacenters) {
-        this.watches = watches;
-        this.datacenter = datacenter;
-        this.remoteDatacenters = remoteDatacenters;
-    }
+public record OperatorUsage(Watches watches, String datacenter, DatacenterCalls remoteDatacenters) implements ServiceMethod<OperatorUsageRequest, Usage> {
 
     @Override
     public Reply<RpcResponse<Usage>> call(OperatorUsageRequest request, Permissions permissions) {

@@ -30,17 +30,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Explains why a service or node is unhealthy: which checks fail, since when, and how to fix them. */
-public final class ExplainHealth implements ServiceMethod<ExplainHealthRequest, IndexedHealthExplanation> {
-
-    private final Watches watches;
-    private final CheckHistory history;
-    private final Function<HealthCheck, String> probingServer;
-
-    public ExplainHealth(Watches watches, CheckHistory history, Function<HealthCheck, String> probingServer) {
-        this.watches = watches;
-        this.history = history;
-        this.probingServer = probingServer;
-    }
+public record ExplainHealth(Watches watches, CheckHistory history, Function<HealthCheck, String> probingServer) implements ServiceMethod<ExplainHealthRequest, IndexedHealthExplanation> {
 
     @Override
     public Reply<RpcResponse<IndexedHealthExplanation>> call(ExplainHealthRequest request, Permissions permissions) {

@@ -24,21 +24,12 @@ import java.util.function.Supplier;
 /**
  * Creates, updates or deletes a prepared query, identified by ID or name. New IDs are generated here, so that the log
  * carries them.
+ *
+ * @param newId generates random UUIDs
  */
-public final class PreparedQueryApply implements ServiceMethod<PreparedQueryRequest, String> {
+public record PreparedQueryApply(Proposals proposals, Supplier<String> newId) implements ServiceMethod<PreparedQueryRequest, String> {
 
     private static final String APPLY_FAILED = "raft apply failed: ";
-
-    private final Proposals proposals;
-    private final Supplier<String> newId;
-
-    /**
-     * @param newId generates random UUIDs
-     */
-    public PreparedQueryApply(Proposals proposals, Supplier<String> newId) {
-        this.proposals = proposals;
-        this.newId = newId;
-    }
 
     @Override
     public Reply<RpcResponse<String>> call(PreparedQueryRequest request, Permissions permissions) {

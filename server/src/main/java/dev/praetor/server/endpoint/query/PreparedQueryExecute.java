@@ -17,23 +17,8 @@ import dev.praetor.state.StateSnapshot;
  * Executes a prepared query locally, and fails over if it finds nothing. Randomly ordered responses share the encoded
  * instances, and each is shuffled again when it is written.
  */
-public final class PreparedQueryExecute
+public record PreparedQueryExecute(Consensus consensus, QueryResolver resolver, QuerySearch search, QueryOrder order, Failover failover)
         implements ServiceMethod<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> {
-
-    private final Consensus consensus;
-    private final QueryResolver resolver;
-    private final QuerySearch search;
-    private final QueryOrder order;
-    private final Failover failover;
-
-    public PreparedQueryExecute(
-            Consensus consensus, QueryResolver resolver, QuerySearch search, QueryOrder order, Failover failover) {
-        this.consensus = consensus;
-        this.resolver = resolver;
-        this.search = search;
-        this.order = order;
-        this.failover = failover;
-    }
 
     @Override
     public Reply<RpcResponse<PreparedQueryExecuteResponse>> call(

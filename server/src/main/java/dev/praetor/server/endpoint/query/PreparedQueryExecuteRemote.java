@@ -11,18 +11,8 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 
 /** Executes a query that failed over from another datacenter. It does not fail over again. */
-public final class PreparedQueryExecuteRemote
+public record PreparedQueryExecuteRemote(Consensus consensus, QuerySearch search, QueryOrder order)
         implements ServiceMethod<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse> {
-
-    private final Consensus consensus;
-    private final QuerySearch search;
-    private final QueryOrder order;
-
-    public PreparedQueryExecuteRemote(Consensus consensus, QuerySearch search, QueryOrder order) {
-        this.consensus = consensus;
-        this.search = search;
-        this.order = order;
-    }
 
     @Override
     public Reply<RpcResponse<PreparedQueryExecuteResponse>> call(

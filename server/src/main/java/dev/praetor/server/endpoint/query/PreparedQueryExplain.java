@@ -14,18 +14,8 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.watch.MetaSource;
 
 /** Returns the query that a name resolves to, with its template rendered. */
-public final class PreparedQueryExplain
+public record PreparedQueryExplain(Consensus consensus, MetaSource meta, QueryResolver resolver)
         implements ServiceMethod<PreparedQueryExecuteRequest, PreparedQueryExplainResponse> {
-
-    private final Consensus consensus;
-    private final MetaSource meta;
-    private final QueryResolver resolver;
-
-    public PreparedQueryExplain(Consensus consensus, MetaSource meta, QueryResolver resolver) {
-        this.consensus = consensus;
-        this.meta = meta;
-        this.resolver = resolver;
-    }
 
     @Override
     public Reply<RpcResponse<PreparedQueryExplainResponse>> call(

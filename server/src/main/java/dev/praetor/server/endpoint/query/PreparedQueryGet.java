@@ -19,15 +19,7 @@ import dev.praetor.state.query.GetPreparedQuery;
 import java.util.List;
 
 /** Reads one prepared query by ID or name. Anyone who knows the ID of an unnamed query can read it. */
-public final class PreparedQueryGet implements ServiceMethod<PreparedQuerySpecificRequest, IndexedPreparedQueries> {
-
-    private final Watches watches;
-    private final Proposals proposals;
-
-    public PreparedQueryGet(Watches watches, Proposals proposals) {
-        this.watches = watches;
-        this.proposals = proposals;
-    }
+public record PreparedQueryGet(Watches watches, Proposals proposals) implements ServiceMethod<PreparedQuerySpecificRequest, IndexedPreparedQueries> {
 
     @Override
     public Reply<RpcResponse<IndexedPreparedQueries>> call(

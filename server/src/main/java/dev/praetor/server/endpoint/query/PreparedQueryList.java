@@ -11,13 +11,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.query.ListPreparedQueries;
 
 /** Reads all prepared queries, ordered by ID. */
-public final class PreparedQueryList implements ServiceMethod<DCSpecificRequest, IndexedPreparedQueries> {
-
-    private final Watches watches;
-
-    public PreparedQueryList(Watches watches) {
-        this.watches = watches;
-    }
+public record PreparedQueryList(Watches watches) implements ServiceMethod<DCSpecificRequest, IndexedPreparedQueries> {
 
     @Override
     public Reply<RpcResponse<IndexedPreparedQueries>> call(DCSpecificRequest request, Permissions permissions) {

@@ -17,15 +17,7 @@ import dev.praetor.state.modules.MessageType;
  * Deletes a removal mark after the agent has processed it. Does nothing if the mark is already gone or a later removal
  * has replaced it.
  */
-public final class CatalogRemovalDone implements ServiceMethod<RemovalDoneRequest, Nothing> {
-
-    private final Proposals proposals;
-    private final String datacenter;
-
-    public CatalogRemovalDone(Proposals proposals, String datacenter) {
-        this.proposals = proposals;
-        this.datacenter = datacenter;
-    }
+public record CatalogRemovalDone(Proposals proposals, String datacenter) implements ServiceMethod<RemovalDoneRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RemovalDoneRequest request, Permissions permissions) {

@@ -24,31 +24,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Creates or destroys a session. New IDs are generated here, so that the log carries them. */
-public final class SessionApply implements ServiceMethod<SessionRequest, String> {
+/**
+ * Creates or destroys a session. New IDs are generated here, so that the log carries them.
+ *
+ * @param newId generates random UUIDs
+ * @param minTtl {@code session_ttl_min}, 10 s by default
+ */
+public record SessionApply(Consensus consensus, Proposals proposals, SessionExpiry expiry, Supplier<String> newId, Duration minTtl) implements ServiceMethod<SessionRequest, String> {
 
     private static final String CREATE = "create";
     private static final String DESTROY = "destroy";
     private static final String ERROR_PREFIX = "apply failed: ";
-
-    private final Consensus consensus;
-    private final Proposals proposals;
-    private final SessionExpiry expiry;
-    private final Supplier<String> newId;
-    private final Duration minTtl;
-
-    /**
-     * @param newId generates random UUIDs
-     * @param minTtl {@code session_ttl_min}, 10 s by default
-     */
-    public SessionApply(
-            Consensus consensus, Proposals proposals, SessionExpiry expiry, Supplier<String> newId, Duration minTtl) {
-        this.consensus = consensus;
-        this.proposals = proposals;
-        this.expiry = expiry;
-        this.newId = newId;
-        this.minTtl = minTtl;
-    }
 
     @Override
     public Reply<RpcResponse<String>> call(SessionRequest request, Permissions permissions) {

@@ -14,13 +14,7 @@ import dev.praetor.state.session.GetSession;
 import java.util.List;
 
 /** Reads one session. The list is empty if the ID is unknown or malformed. */
-public final class SessionGet implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
-
-    private final Watches watches;
-
-    public SessionGet(Watches watches) {
-        this.watches = watches;
-    }
+public record SessionGet(Watches watches) implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
 
     @Override
     public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions permissions) {

@@ -12,13 +12,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.session.ListSessions;
 
 /** Reads all sessions, ordered by ID. */
-public final class SessionList implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
-
-    private final Watches watches;
-
-    public SessionList(Watches watches) {
-        this.watches = watches;
-    }
+public record SessionList(Watches watches) implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
 
     @Override
     public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions permissions) {

@@ -12,13 +12,7 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.session.ListNodeSessions;
 
 /** Reads the sessions of a node, ordered by ID. */
-public final class SessionNodeSessions implements ServiceMethod<NodeSpecificRequest, IndexedSessions> {
-
-    private final Watches watches;
-
-    public SessionNodeSessions(Watches watches) {
-        this.watches = watches;
-    }
+public record SessionNodeSessions(Watches watches) implements ServiceMethod<NodeSpecificRequest, IndexedSessions> {
 
     @Override
     public Reply<RpcResponse<IndexedSessions>> call(NodeSpecificRequest request, Permissions permissions) {

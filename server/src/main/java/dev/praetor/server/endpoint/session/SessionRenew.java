@@ -19,15 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Resets a session's TTL on the leader. Writes nothing, so no index changes (semantics.md 3.2, 3.5). */
-public final class SessionRenew implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
-
-    private final Consensus consensus;
-    private final SessionExpiry expiry;
-
-    public SessionRenew(Consensus consensus, SessionExpiry expiry) {
-        this.consensus = consensus;
-        this.expiry = expiry;
-    }
+public record SessionRenew(Consensus consensus, SessionExpiry expiry) implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
 
     @Override
     public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions permissions) {

@@ -10,13 +10,7 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
 
 /** Returns the leader's address, or an empty string if there is no known leader. */
-public final class StatusLeader implements ServiceMethod<DCSpecificRequest, String> {
-
-    private final Consensus consensus;
-
-    public StatusLeader(Consensus consensus) {
-        this.consensus = consensus;
-    }
+public record StatusLeader(Consensus consensus) implements ServiceMethod<DCSpecificRequest, String> {
 
     @Override
     public Reply<RpcResponse<String>> call(DCSpecificRequest request, Permissions permissions) {

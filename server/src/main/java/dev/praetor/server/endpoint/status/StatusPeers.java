@@ -11,13 +11,7 @@ import dev.praetor.server.endpoint.Responses;
 import java.util.List;
 
 /** Returns the addresses of all Raft peers. */
-public final class StatusPeers implements ServiceMethod<DCSpecificRequest, List<String>> {
-
-    private final Consensus consensus;
-
-    public StatusPeers(Consensus consensus) {
-        this.consensus = consensus;
-    }
+public record StatusPeers(Consensus consensus) implements ServiceMethod<DCSpecificRequest, List<String>> {
 
     @Override
     public Reply<RpcResponse<List<String>>> call(DCSpecificRequest request, Permissions permissions) {

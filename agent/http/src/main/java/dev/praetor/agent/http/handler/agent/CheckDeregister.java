@@ -10,13 +10,7 @@ import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 
 /** {@code PUT /v1/agent/check/deregister/<id>}. */
-public final class CheckDeregister implements Handler {
-
-    private final LocalApi api;
-
-    public CheckDeregister(LocalApi api) {
-        this.api = api;
-    }
+public record CheckDeregister(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -25,13 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** {@code GET /v1/agent/checks}: all checks of this agent by ID. */
-public final class CheckList implements Handler {
-
-    private final LocalApi api;
-
-    public CheckList(LocalApi api) {
-        this.api = api;
-    }
+public record CheckList(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -19,13 +19,7 @@ import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 
 /** {@code PUT /v1/agent/check/register}: responds after the check is synced to the catalog. */
-public final class CheckRegister implements Handler {
-
-    private final LocalApi api;
-
-    public CheckRegister(LocalApi api) {
-        this.api = api;
-    }
+public record CheckRegister(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

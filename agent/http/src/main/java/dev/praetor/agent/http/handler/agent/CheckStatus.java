@@ -6,15 +6,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.Reply;
 
 /** {@code PUT /v1/agent/check/pass|warn|fail/<id>}. Each status has its own instance. */
-public final class CheckStatus implements Handler {
-
-    private final LocalApi api;
-    private final String status;
-
-    public CheckStatus(LocalApi api, String status) {
-        this.api = api;
-        this.status = status;
-    }
+public record CheckStatus(LocalApi api, String status) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

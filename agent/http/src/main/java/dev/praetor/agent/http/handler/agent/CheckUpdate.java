@@ -9,13 +9,7 @@ import dev.praetor.check.CheckRules;
 import dev.praetor.model.wire.JsonMode;
 
 /** {@code PUT /v1/agent/check/update/<id>}. */
-public final class CheckUpdate implements Handler {
-
-    private final LocalApi api;
-
-    public CheckUpdate(LocalApi api) {
-        this.api = api;
-    }
+public record CheckUpdate(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -21,21 +21,12 @@ import org.slf4j.LoggerFactory;
 /**
  * {@code PUT /v1/agent/force-leave/<node>}: marks a failed member as left (http-api.md row 52). A live member refutes
  * it. A server searches the LAN and WAN pools, a client only the LAN pool.
+ *
+ * @param enrollment revokes pruned nodes; null unless {@code init} or {@code join} set up this agent
  */
-public final class ForceLeaveHandler implements Handler {
+public record ForceLeaveHandler(CommonParameters parameters, AgentDescription agent, @Nullable Router enrollment) implements Handler {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
-
-    private final CommonParameters parameters;
-    private final AgentDescription agent;
-    private final @Nullable Router enrollment;
-
-    /** @param enrollment revokes pruned nodes; null unless {@code init} or {@code join} set up this agent */
-    public ForceLeaveHandler(CommonParameters parameters, AgentDescription agent, @Nullable Router enrollment) {
-        this.enrollment = enrollment;
-        this.parameters = parameters;
-        this.agent = agent;
-    }
 
     @Override
     public Reply<Response> handle(Request request) {

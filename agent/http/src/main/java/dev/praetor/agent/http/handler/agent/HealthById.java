@@ -19,13 +19,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** {@code GET /v1/agent/health/service/id/<id>}. */
-public final class HealthById implements Handler {
-
-    private final LocalApi api;
-
-    public HealthById(LocalApi api) {
-        this.api = api;
-    }
+public record HealthById(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

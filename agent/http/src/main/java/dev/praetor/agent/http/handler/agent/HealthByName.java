@@ -17,13 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code GET /v1/agent/health/service/name/<name>}: all local instances. The worst instance determines the status. */
-public final class HealthByName implements Handler {
-
-    private final LocalApi api;
-
-    public HealthByName(LocalApi api) {
-        this.api = api;
-    }
+public record HealthByName(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

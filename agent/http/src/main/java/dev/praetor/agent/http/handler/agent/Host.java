@@ -8,17 +8,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.JsonWriter;
 import java.util.concurrent.Executor;
 
-/** {@code GET /v1/agent/host}: the machine that the agent runs on. */
-public final class Host implements Handler {
-
-    private final Executor executor;
-
-    /**
-     * @param executor runs blocking work
-     */
-    public Host(Executor executor) {
-        this.executor = executor;
-    }
+/**
+ * {@code GET /v1/agent/host}: the machine that the agent runs on.
+ *
+ * @param executor runs blocking work
+ */
+public record Host(Executor executor) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -13,15 +13,7 @@ import dev.praetor.gossip.cluster.LoggedJoin;
 import java.util.List;
 
 /** {@code PUT /v1/agent/join/<address>}: joins a gossip pool through the given address (http-api.md row 50). */
-public final class Join implements Handler {
-
-    private final CommonParameters parameters;
-    private final AgentDescription agent;
-
-    public Join(CommonParameters parameters, AgentDescription agent) {
-        this.parameters = parameters;
-        this.agent = agent;
-    }
+public record Join(CommonParameters parameters, AgentDescription agent) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -9,7 +9,7 @@ import dev.praetor.base.time.Timers;
 import java.time.Duration;
 
 /** {@code PUT /v1/agent/leave}: leaves the cluster, responds, then shuts down the agent. */
-public final class Leave implements Handler {
+public record Leave(Timers timers, Action action) implements Handler {
 
     /** Leaves the cluster and shuts down the agent. */
     public interface Action {
@@ -23,14 +23,6 @@ public final class Leave implements Handler {
 
     /** Long enough to send the response. */
     private static final Duration DELAY = Duration.ofMillis(100);
-
-    private final Timers timers;
-    private final Action action;
-
-    public Leave(Timers timers, Action action) {
-        this.timers = timers;
-        this.action = action;
-    }
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -22,15 +22,7 @@ import java.util.function.Function;
  * {@code GET /v1/agent/members}. While servers of different Raft clusters share the pool, a header gives the number of
  * clusters and each server has a tag that names its cluster.
  */
-public final class Members implements LocalHandler {
-
-    private final CommonParameters parameters;
-    private final AgentDescription agent;
-
-    public Members(CommonParameters parameters, AgentDescription agent) {
-        this.parameters = parameters;
-        this.agent = agent;
-    }
+public record Members(CommonParameters parameters, AgentDescription agent) implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {

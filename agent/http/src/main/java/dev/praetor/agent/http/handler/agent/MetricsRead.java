@@ -12,7 +12,7 @@ import java.util.List;
  * {@code GET /v1/agent/metrics}: the last interval as JSON, or totals since startup in Prometheus format (metrics.md
  * section 1).
  */
-public final class MetricsRead implements Handler {
+public record MetricsRead(Metrics metrics) implements Handler {
 
     private static final String DISABLED_REASON = "Prometheus is not enabled since its retention time is not positive";
     /** Consul returns an empty body here. Scrapers skip this comment, and it tells a human what to do. */
@@ -21,12 +21,6 @@ public final class MetricsRead implements Handler {
                     .getBytes(StandardCharsets.UTF_8);
 
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
-
-    private final Metrics metrics;
-
-    public MetricsRead(Metrics metrics) {
-        this.metrics = metrics;
-    }
 
     @Override
     public Reply<Response> handle(Request request) {

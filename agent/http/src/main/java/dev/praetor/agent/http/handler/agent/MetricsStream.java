@@ -10,15 +10,7 @@ import dev.praetor.model.wire.JsonWriter;
 import java.util.Arrays;
 
 /** {@code GET /v1/agent/metrics/stream}: streams one JSON object per completed interval (http-api.md row 45). */
-public final class MetricsStream implements Handler {
-
-    private final CommonParameters parameters;
-    private final Metrics metrics;
-
-    public MetricsStream(CommonParameters parameters, Metrics metrics) {
-        this.parameters = parameters;
-        this.metrics = metrics;
-    }
+public record MetricsStream(CommonParameters parameters, Metrics metrics) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -19,15 +19,9 @@ import org.slf4j.event.Level;
  * {@code GET /v1/agent/monitor}: streams the log at the requested level and format (http-api.md row 43). Lines are
  * dropped if the client is too slow. As in Consul, the agent logs the number dropped when the client disconnects.
  */
-public final class Monitor implements Handler {
+public record Monitor(LogSystem logs) implements Handler {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
-
-    private final LogSystem logs;
-
-    public Monitor(LogSystem logs) {
-        this.logs = logs;
-    }
 
     @Override
     public Reply<Response> handle(Request request) {

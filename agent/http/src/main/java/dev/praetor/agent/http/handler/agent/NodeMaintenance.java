@@ -10,13 +10,7 @@ import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/maintenance}. */
-public final class NodeMaintenance implements LocalHandler {
-
-    private final LocalApi api;
-
-    public NodeMaintenance(LocalApi api) {
-        this.api = api;
-    }
+public record NodeMaintenance(LocalApi api) implements LocalHandler {
 
     @Override
     public Function<Permissions, Reply<Response>> handle(Request request) {

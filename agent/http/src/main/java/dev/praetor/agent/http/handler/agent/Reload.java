@@ -8,8 +8,12 @@ import dev.praetor.base.reply.Reply;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** {@code PUT /v1/agent/reload}. */
-public final class Reload implements Handler {
+/**
+ * {@code PUT /v1/agent/reload}.
+ *
+ * @param executor runs blocking work
+ */
+public record Reload(Executor executor, Action action) implements Handler {
 
     /** Rereads the configuration and applies the reloadable settings. Blocks. */
     public interface Action {
@@ -26,17 +30,6 @@ public final class Reload implements Handler {
         default List<String> warnings() {
             return List.of();
         }
-    }
-
-    private final Executor executor;
-    private final Action action;
-
-    /**
-     * @param executor runs blocking work
-     */
-    public Reload(Executor executor, Action action) {
-        this.executor = executor;
-        this.action = action;
     }
 
     @Override

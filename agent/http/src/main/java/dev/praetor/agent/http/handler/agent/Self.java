@@ -13,15 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** {@code GET /v1/agent/self}: the agent's identity, configuration and statistics. */
-public final class Self implements Handler {
+public record Self(AgentDescription agent) implements Handler {
 
     private static final List<String> ENVOY_VERSIONS = List.of("1.34.1", "1.33.2", "1.32.5", "1.31.8");
-
-    private final AgentDescription agent;
-
-    public Self(AgentDescription agent) {
-        this.agent = agent;
-    }
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -10,13 +10,7 @@ import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.auth.Permissions;
 
 /** {@code PUT /v1/agent/service/deregister/<id>}. */
-public final class ServiceDeregister implements Handler {
-
-    private final LocalApi api;
-
-    public ServiceDeregister(LocalApi api) {
-        this.api = api;
-    }
+public record ServiceDeregister(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

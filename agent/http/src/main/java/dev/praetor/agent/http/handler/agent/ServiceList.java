@@ -19,13 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** {@code GET /v1/agent/services}: all services of this agent by ID. */
-public final class ServiceList implements Handler {
-
-    private final LocalApi api;
-
-    public ServiceList(LocalApi api) {
-        this.api = api;
-    }
+public record ServiceList(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

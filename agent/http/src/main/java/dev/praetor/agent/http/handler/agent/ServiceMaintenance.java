@@ -12,13 +12,7 @@ import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Function;
 
 /** {@code PUT /v1/agent/service/maintenance/<id>}. */
-public final class ServiceMaintenance implements Handler {
-
-    private final LocalApi api;
-
-    public ServiceMaintenance(LocalApi api) {
-        this.api = api;
-    }
+public record ServiceMaintenance(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

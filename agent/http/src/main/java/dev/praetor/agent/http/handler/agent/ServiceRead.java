@@ -16,13 +16,7 @@ import java.time.Duration;
 /**
  * {@code GET /v1/agent/service/<id>}: blocks while the service matches the {@code hash} parameter (semantics.md 1.11).
  */
-public final class ServiceRead implements Handler {
-
-    private final LocalApi api;
-
-    public ServiceRead(LocalApi api) {
-        this.api = api;
-    }
+public record ServiceRead(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

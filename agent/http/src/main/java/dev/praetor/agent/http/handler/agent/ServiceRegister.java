@@ -19,13 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** {@code PUT /v1/agent/service/register}: responds after the service is synced to the catalog. */
-public final class ServiceRegister implements Handler {
-
-    private final LocalApi api;
-
-    public ServiceRegister(LocalApi api) {
-        this.api = api;
-    }
+public record ServiceRegister(LocalApi api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {

@@ -13,21 +13,14 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code PUT /v1/agent/token/<target>}: sets one of the agent's ACL tokens (http-api.md row 64). */
-public final class TokenUpdate implements Handler {
+/**
+ * {@code PUT /v1/agent/token/<target>}: sets one of the agent's ACL tokens (http-api.md row 64).
+ *
+ * @param blocking runs blocking work
+ */
+public record TokenUpdate(AgentTokens tokens, Executor blocking) implements Handler {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
-
-    private final AgentTokens tokens;
-    private final Executor blocking;
-
-    /**
-     * @param blocking runs blocking work
-     */
-    public TokenUpdate(AgentTokens tokens, Executor blocking) {
-        this.tokens = tokens;
-        this.blocking = blocking;
-    }
 
     @Override
     public Reply<Response> handle(Request request) {
