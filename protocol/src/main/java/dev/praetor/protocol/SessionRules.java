@@ -1,5 +1,7 @@
 package dev.praetor.protocol;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.model.catalog.HealthCheck;
@@ -42,10 +44,6 @@ public final class SessionRules {
                 session.serviceChecks(),
                 checks.isEmpty() ? null : checks,
                 session.raftIndex());
-    }
-
-    private static List<String> orEmpty(@Nullable List<String> values) {
-        return values == null ? List.of() : values;
     }
 
     /** Validates a behavior and applies the default. */

@@ -1,10 +1,10 @@
 package dev.praetor.envoy.extension;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.Budget;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.ListenerOptions;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.LocalCluster;
 import dev.praetor.envoy.inbound.Inbound;
 import dev.praetor.envoy.input.Input;

@@ -1,7 +1,7 @@
 package dev.praetor.envoy.extension;
 
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.ListenerOptions;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.Protocols;
 import java.util.List;

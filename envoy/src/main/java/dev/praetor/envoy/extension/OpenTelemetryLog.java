@@ -1,8 +1,8 @@
 package dev.praetor.envoy.extension;
 
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.FilterChains;
 import dev.praetor.envoy.common.ListenerOptions;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.resource.ResourceKey;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.type.Message;

@@ -1,7 +1,7 @@
 package dev.praetor.envoy.gateway;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.outbound.UpstreamSettings;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.ListenerBody;

@@ -1,6 +1,6 @@
 package dev.praetor.envoy.gateway;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.outbound.ChainRoutes;
 import dev.praetor.envoy.outbound.Chains;
 import dev.praetor.envoy.resource.Reader;

@@ -1,6 +1,6 @@
 package dev.praetor.envoy.gateway;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.outbound.RouteCheck;
 import dev.praetor.envoy.outbound.RouteMatches;

@@ -1,11 +1,11 @@
 package dev.praetor.envoy.gateway;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.memory.Budget;
 import dev.praetor.envoy.common.Addresses;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.HttpProtocols;
 import dev.praetor.envoy.common.ListenerOptions;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.extension.Lambda;

@@ -1,8 +1,8 @@
 package dev.praetor.envoy.gateway;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.ListenerOptions;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.inbound.EnforcingListener;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;

@@ -1,10 +1,10 @@
 package dev.praetor.envoy.inbound;
 
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.BoundListener;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.HttpProtocols;
 import dev.praetor.envoy.common.ListenerOptions;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.common.ProxySettings;
 import dev.praetor.envoy.input.Input;

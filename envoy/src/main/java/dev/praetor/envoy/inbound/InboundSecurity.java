@@ -1,7 +1,7 @@
 package dev.praetor.envoy.inbound;
 
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.FilterChains;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.input.PeerBundle;
 import dev.praetor.envoy.input.TrustDomain;

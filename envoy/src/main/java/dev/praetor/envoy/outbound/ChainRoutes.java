@@ -1,7 +1,7 @@
 package dev.praetor.envoy.outbound;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.MeshEntry;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.input.Input;

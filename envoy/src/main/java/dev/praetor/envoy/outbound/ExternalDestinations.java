@@ -1,9 +1,9 @@
 package dev.praetor.envoy.outbound;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.Addresses;
 import dev.praetor.envoy.common.FixedResource;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.ProxySettings;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.input.Input;

@@ -1,6 +1,6 @@
 package dev.praetor.envoy.outbound;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.ProxySettings;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;

@@ -1,7 +1,7 @@
 package dev.praetor.envoy.outbound;
 
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.FixedResource;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.TrustDomain;
 import dev.praetor.envoy.resource.Derived;

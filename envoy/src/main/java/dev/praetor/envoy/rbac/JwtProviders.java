@@ -1,8 +1,8 @@
 package dev.praetor.envoy.rbac;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.ListenerOptions;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.IntentionRule;

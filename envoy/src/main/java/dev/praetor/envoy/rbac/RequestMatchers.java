@@ -1,6 +1,6 @@
 package dev.praetor.envoy.rbac;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.intention.IntentionHTTPHeaderPermission;
 import dev.praetor.model.config.intention.IntentionHTTPPermission;

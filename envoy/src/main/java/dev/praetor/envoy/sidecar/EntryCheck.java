@@ -1,9 +1,9 @@
 package dev.praetor.envoy.sidecar;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.ListenerOptions;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.extension.Extensions;
 import dev.praetor.envoy.outbound.ChainRoutes;
 import dev.praetor.envoy.outbound.RouteCheck;

@@ -2,8 +2,8 @@ package dev.praetor.envoy.rbac;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.Lists;
 import dev.praetor.build.Seed;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.input.IntentionRule;
 import dev.praetor.envoy.input.PeerBundle;
 import dev.praetor.envoy.testing.Recordings;

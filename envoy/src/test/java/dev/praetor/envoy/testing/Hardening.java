@@ -1,7 +1,7 @@
 package dev.praetor.envoy.testing;
 
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.FilterChains;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.rbac.CertificateGuard;
 import dev.praetor.envoy.type.Message;
 import java.util.List;

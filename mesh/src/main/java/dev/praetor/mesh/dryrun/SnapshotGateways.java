@@ -1,6 +1,6 @@
 package dev.praetor.mesh.dryrun;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
 import dev.praetor.envoy.input.Proxy;

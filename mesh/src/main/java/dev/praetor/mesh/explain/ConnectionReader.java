@@ -1,7 +1,7 @@
 package dev.praetor.mesh.explain;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;

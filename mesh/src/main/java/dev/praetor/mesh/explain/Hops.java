@@ -1,6 +1,6 @@
 package dev.praetor.mesh.explain;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;

@@ -5,9 +5,9 @@ import static dev.praetor.model.connect.ConnectionStep.OK;
 import static dev.praetor.model.connect.ConnectionStep.UNKNOWN;
 import static dev.praetor.model.connect.ConnectionStep.WARNING;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.Addresses;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.input.Instance;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;

@@ -5,7 +5,7 @@ import static dev.praetor.model.connect.ConnectionStep.OK;
 import static dev.praetor.model.connect.ConnectionStep.UNKNOWN;
 import static dev.praetor.model.connect.ConnectionStep.WARNING;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.connect.ConnectionStep;

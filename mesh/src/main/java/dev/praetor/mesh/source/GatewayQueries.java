@@ -1,6 +1,6 @@
 package dev.praetor.mesh.source;
 
-import static dev.praetor.envoy.common.Lists.orEmpty;
+import static dev.praetor.base.Lists.orEmpty;
 import static dev.praetor.mesh.source.InputQueries.SOME_PATIENCE;
 
 import dev.praetor.envoy.input.Input;

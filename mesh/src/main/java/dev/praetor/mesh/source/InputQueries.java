@@ -1,5 +1,7 @@
 package dev.praetor.mesh.source;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.reply.Reply;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
@@ -58,7 +60,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The RPC behind each input. They are all Consul's, so a client agent also works with Consul servers. */
 record InputQueries(Environment agent) {
@@ -247,9 +248,5 @@ record InputQueries(Environment agent) {
 
     private static ConfigEntry withoutIndexes(ConfigEntry entry) {
         return entry.withHashAndIndex(0, RaftIndexCodec.ZERO);
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 }

@@ -1,7 +1,7 @@
 package dev.praetor.mesh.source;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.socket.HostPort;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.model.catalog.ServiceAddress;
 import dev.praetor.model.catalog.ServiceName;
 import dev.praetor.model.peering.Peering;

@@ -2,7 +2,7 @@ package dev.praetor.mesh.source;
 
 import static dev.praetor.mesh.source.InputQueries.SOME_PATIENCE;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.input.ImportedService;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.PeerBundle;

@@ -1,5 +1,7 @@
 package dev.praetor.model.config;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.config.chain.ServiceResolverConfigEntry;
 import dev.praetor.model.config.chain.ServiceResolverFailover;
 import dev.praetor.model.config.chain.ServiceResolverFailoverTarget;
@@ -11,10 +13,8 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.gateway.IngressGatewayConfigEntry;
 import dev.praetor.model.config.gateway.IngressListener;
 import dev.praetor.model.config.gateway.IngressService;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the services that a config entry routes to. */
 public final class ServiceLinks {
@@ -81,9 +81,5 @@ public final class ServiceLinks {
                 }
             }
         }
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.model.history;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.ACLAuthMethod;
 import dev.praetor.model.acl.ACLAuthMethodBuilder;
@@ -31,7 +33,6 @@ import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the versions of an object in a {@link HistoryRecord}. Secrets of ACL objects are never encoded. */
@@ -167,10 +168,6 @@ public final class HistoryObjects {
             case BINDING_RULE -> transcode(encoded, ACLBindingRuleCodec.INSTANCE, out);
             case RESTORE, LEADER -> out.nullValue();
         }
-    }
-
-    private static List<String> orEmpty(@Nullable List<String> tags) {
-        return tags == null ? List.of() : tags;
     }
 
     private static <T> void transcode(Bytes encoded, Codec<T> codec, JsonWriter out) {

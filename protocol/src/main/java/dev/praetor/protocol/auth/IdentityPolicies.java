@@ -1,5 +1,7 @@
 package dev.praetor.protocol.auth;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBuilder;
@@ -49,10 +51,6 @@ public final class IdentityPolicies {
             }
         }
         return policies;
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 
     /**

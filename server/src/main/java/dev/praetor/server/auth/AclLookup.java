@@ -1,5 +1,7 @@
 package dev.praetor.server.auth;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLRole;
@@ -43,10 +45,6 @@ public interface AclLookup {
 
     private boolean hasPolicies(@Nullable List<ACLLink> links) {
         return orEmpty(links).stream().allMatch(link -> policy(link.id()) != null);
-    }
-
-    private static List<ACLLink> orEmpty(@Nullable List<ACLLink> links) {
-        return links == null ? List.of() : links;
     }
 
     /** Returns a lookup backed by a state snapshot. */

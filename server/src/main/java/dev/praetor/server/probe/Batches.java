@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Bounds the lists in one sync. */
 final class Batches {
@@ -24,9 +23,5 @@ final class Batches {
             batch.add(item);
         }
         return batch;
-    }
-
-    static <T> List<T> orEmpty(@Nullable List<T> received) {
-        return received == null ? List.of() : received;
     }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.server.probe;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
@@ -116,11 +118,11 @@ final class ProbeWorker {
         }
         expiry.cancel();
         expiry = timers.schedule(SESSION_TIMEOUT, this::endSession);
-        allowed = CheckCidrs.parse(Batches.orEmpty(request.checkCidrs()));
+        allowed = CheckCidrs.parse(orEmpty(request.checkCidrs()));
         updateInterval = request.updateInterval();
         outputMaxSize = request.outputMaxSize();
-        Batches.orEmpty(request.stop()).forEach(order -> stop(order.id()));
-        Batches.orEmpty(request.start()).forEach(this::start);
+        orEmpty(request.stop()).forEach(order -> stop(order.id()));
+        orEmpty(request.start()).forEach(this::start);
         lanes.preemptSlowRuns();
         memory.set((long) BYTES_PER_JOB * jobs.size());
         return unsent.take();

@@ -1,5 +1,7 @@
 package dev.praetor.server.probe;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.agentless.AgentlessSettings;
@@ -138,7 +140,7 @@ final class WorkerLink {
 
     private void onSynced(ProbeReports response) {
         ticksLeft = MAX_SILENT_TICKS;
-        listener.reported(Batches.orEmpty(response.reports()));
+        listener.reported(orEmpty(response.reports()));
         if (response.more() || hasUnsentOrders()) {
             send();
         }

@@ -8,16 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Helpers shared by policy, role and token replication. */
 final class AclRows {
 
     private AclRows() {}
-
-    static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
-    }
 
     /** IDs are case-insensitive. */
     static String key(String id) {

@@ -1,5 +1,7 @@
 package dev.praetor.server.replication;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.federation.FederationState;
@@ -44,7 +46,7 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
                         FederationMethods.LIST,
                         new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options))
                 .map(response -> new Listing<>(
-                        AclRows.orEmpty(response.states()), response.meta().index()));
+                        orEmpty(response.states()), response.meta().index()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.praetor.server.replication;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLPolicy;
 import dev.praetor.model.acl.ACLPolicyBatchDeleteRequest;
@@ -38,7 +40,7 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     public Reply<Listing<ACLPolicyListStub>> list(Primary primary, QueryOptions options) {
         return primary.call(AclMethods.POLICY_LIST, new ACLPolicyListRequest(datacenter, options))
                 .map(response -> new Listing<>(
-                        AclRows.orEmpty(response.policies()), response.meta().index()));
+                        orEmpty(response.policies()), response.meta().index()));
     }
 
     @Override
@@ -64,7 +66,7 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
     public Reply<List<ACLPolicy>> fetch(Primary primary, List<ACLPolicyListStub> listed, QueryOptions options) {
         List<String> ids = listed.stream().map(ACLPolicyListStub::id).toList();
         return primary.call(AclMethods.POLICY_BATCH_READ, new ACLPolicyBatchGetRequest(ids, datacenter, options))
-                .map(response -> AclRows.orEmpty(response.policies()));
+                .map(response -> orEmpty(response.policies()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.praetor.server.replication;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleBatchDeleteRequest;
@@ -37,7 +39,7 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     public Reply<Listing<ACLRole>> list(Primary primary, QueryOptions options) {
         return primary.call(AclMethods.ROLE_LIST, new ACLRoleListRequest("", datacenter, options))
                 .map(response -> new Listing<>(
-                        AclRows.orEmpty(response.roles()), response.meta().index()));
+                        orEmpty(response.roles()), response.meta().index()));
     }
 
     @Override
@@ -59,7 +61,7 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     public Reply<List<ACLRole>> fetch(Primary primary, List<ACLRole> listed, QueryOptions options) {
         List<String> ids = listed.stream().map(ACLRole::id).toList();
         return primary.call(AclMethods.ROLE_BATCH_READ, new ACLRoleBatchGetRequest(ids, datacenter, options))
-                .map(response -> AclRows.orEmpty(response.roles()));
+                .map(response -> orEmpty(response.roles()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.praetor.server.replication;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLToken;
@@ -62,7 +64,7 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
     public Reply<Listing<ACLTokenListStub>> list(Primary primary, QueryOptions options) {
         ACLTokenListRequest all = new ACLTokenListRequest(false, true, "", "", "", "", datacenter, options);
         return primary.call(AclMethods.TOKEN_LIST, all).map(response -> {
-            List<ACLTokenListStub> tokens = AclRows.orEmpty(response.tokens());
+            List<ACLTokenListStub> tokens = orEmpty(response.tokens());
             if (tokens.stream().anyMatch(token -> token.secretId().equals(HIDDEN))) {
                 throw new RpcException(NO_SECRETS);
             }
@@ -115,7 +117,7 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
                     if (response.redacted()) {
                         throw new RpcException(NO_SECRETS);
                     }
-                    return AclRows.orEmpty(response.tokens());
+                    return orEmpty(response.tokens());
                 });
     }
 

@@ -1,5 +1,7 @@
 package dev.praetor.state.gateway;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.model.catalog.GatewayService;
@@ -304,9 +306,5 @@ public final class GatewayLinks {
         return state.table(CatalogTables.SERVICES)
                 .rows(CatalogTables.SERVICES_BY_NAME)
                 .prefix(new KeyBuilder().name(service).build());
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.batch;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.gateway.HTTPHeaderMatch;
@@ -82,9 +84,5 @@ public final class HttpRouteWarnings {
             }
         }
         return warnings;
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 }

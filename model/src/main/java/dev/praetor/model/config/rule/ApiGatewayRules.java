@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
@@ -30,7 +32,7 @@ final class ApiGatewayRules {
         APIGatewayConfigEntry entry = APIGatewayConfigEntryBuilder.from(input)
                 .listeners(EntryValidation.mapEach(input.listeners(), ApiGatewayRules::normalize))
                 .build();
-        List<APIGatewayListener> listeners = EntryValidation.orEmpty(entry.listeners());
+        List<APIGatewayListener> listeners = orEmpty(entry.listeners());
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         EntryValidation.require(!listeners.isEmpty(), "api gateway must have at least one listener");
         requireNames(listeners);
@@ -102,7 +104,7 @@ final class ApiGatewayRules {
                 "host " + GoQuote.quote(listener.hostname())
                         + " is not valid, a wildcard specifier is only allowed as the left-most label");
         APIGatewayTLSConfiguration tls = listener.tls();
-        for (ResourceReference certificate : EntryValidation.orEmpty(tls.certificates())) {
+        for (ResourceReference certificate : orEmpty(tls.certificates())) {
             EntryValidation.require(
                     CERTIFICATES.contains(certificate.kind()),
                     "unsupported certificate kind: " + GoQuote.quote(certificate.kind())

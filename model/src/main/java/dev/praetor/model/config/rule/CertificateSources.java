@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.gateway.GatewayTLSConfig;
 import dev.praetor.model.config.gateway.GatewayTLSSDSConfig;
@@ -46,7 +48,7 @@ final class CertificateSources {
         }
         String at = " (service " + GoQuote.quote(service.name()) + " on " + location;
         EntryValidation.require(
-                !EntryValidation.orEmpty(service.hosts()).isEmpty(),
+                !orEmpty(service.hosts()).isEmpty(),
                 "A service specifying TLS.SDS.CertResource must have at least one item in Hosts" + at);
         EntryValidation.require(
                 !serviceSds.clusterName().isEmpty() || listenerCluster || gatewayCluster,

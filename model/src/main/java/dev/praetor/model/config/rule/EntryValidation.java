@@ -22,10 +22,6 @@ final class EntryValidation {
 
     private EntryValidation() {}
 
-    static <T> List<T> orEmpty(@Nullable List<T> values) {
-        return values == null ? List.of() : values;
-    }
-
     /** Maps each element, or returns {@code null} for a null list. */
     static <T> @Nullable List<T> mapEach(@Nullable List<T> values, UnaryOperator<T> change) {
         return values == null ? null : values.stream().map(change).toList();

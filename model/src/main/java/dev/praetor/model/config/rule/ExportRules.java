@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.config.entry.ExportedService;
 import dev.praetor.model.config.entry.ExportedServicesConfigEntry;
 import dev.praetor.model.config.entry.ServiceConsumer;
@@ -13,10 +15,10 @@ final class ExportRules {
     static ExportedServicesConfigEntry validate(ExportedServicesConfigEntry entry) {
         EntryValidation.require(entry.name().equals("default"), "exported-services Name must be \"default\"");
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
-        List<ExportedService> services = EntryValidation.orEmpty(entry.services());
+        List<ExportedService> services = orEmpty(entry.services());
         for (int index = 0; index < services.size(); index++) {
             List<ServiceConsumer> consumers =
-                    EntryValidation.orEmpty(services.get(index).consumers());
+                    orEmpty(services.get(index).consumers());
             for (int position = 0; position < consumers.size(); position++) {
                 requireCommunity("Services[" + index + "].Consumers[" + position + "]: ", consumers.get(position));
             }
@@ -38,7 +40,7 @@ final class ExportRules {
     }
 
     private static void require(String position, ExportedService service) {
-        List<ServiceConsumer> consumers = EntryValidation.orEmpty(service.consumers());
+        List<ServiceConsumer> consumers = orEmpty(service.consumers());
         EntryValidation.require(!service.name().isEmpty(), position + ": service name cannot be empty");
         EntryValidation.require(!consumers.isEmpty(), position + ": must have at least one consumer");
         for (int index = 0; index < consumers.size(); index++) {

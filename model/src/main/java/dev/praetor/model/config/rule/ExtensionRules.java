@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.EnvoyExtension;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ final class ExtensionRules {
 
     static List<String> errors(@Nullable List<EnvoyExtension> extensions) {
         List<String> errors = new ArrayList<>();
-        List<EnvoyExtension> configured = EntryValidation.orEmpty(extensions);
+        List<EnvoyExtension> configured = orEmpty(extensions);
         for (int index = 0; index < configured.size(); index++) {
             String error = validate(configured.get(index));
             if (!error.isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +30,7 @@ final class HttpMethods {
      */
     static void require(String location, @Nullable List<String> methods) {
         Set<String> seen = new HashSet<>();
-        for (String method : EntryValidation.orEmpty(methods)) {
+        for (String method : orEmpty(methods)) {
             EntryValidation.require(
                     isValid(method), location + "Methods contains an invalid method " + GoQuote.quote(method));
             EntryValidation.require(

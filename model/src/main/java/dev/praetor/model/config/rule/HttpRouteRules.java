@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.gateway.HTTPHeaderMatch;
 import dev.praetor.model.config.gateway.HTTPMatch;
@@ -27,7 +29,7 @@ final class HttpRouteRules {
                 .parents(Routes.normalizeParents(input.parents()))
                 .rules(EntryValidation.mapEach(input.rules(), HttpRouteRules::normalize))
                 .build();
-        for (String host : EntryValidation.orEmpty(entry.hostnames())) {
+        for (String host : orEmpty(entry.hostnames())) {
             String quoted = GoQuote.quote(host);
             EntryValidation.require(
                     EntryValidation.isDomainName(host), "host " + quoted + " must be a valid DNS hostname");
@@ -35,9 +37,9 @@ final class HttpRouteRules {
         }
         Routes.requireParents(entry.parents());
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
-        List<HTTPRouteRule> rules = EntryValidation.orEmpty(entry.rules());
+        List<HTTPRouteRule> rules = orEmpty(entry.rules());
         for (int index = 0; index < rules.size(); index++) {
-            List<HTTPMatch> matches = EntryValidation.orEmpty(rules.get(index).matches());
+            List<HTTPMatch> matches = orEmpty(rules.get(index).matches());
             for (int position = 0; position < matches.size(); position++) {
                 require("Rule[" + index + "], Match[" + position + "], ", matches.get(position));
             }
@@ -62,7 +64,7 @@ final class HttpRouteRules {
         EntryValidation.require(
                 match.method().isEmpty() || HttpMethods.isValid(match.method()),
                 position + "Method contains an invalid method " + GoQuote.quote(match.method()));
-        List<HTTPQueryMatch> queries = EntryValidation.orEmpty(match.query());
+        List<HTTPQueryMatch> queries = orEmpty(match.query());
         for (int index = 0; index < queries.size(); index++) {
             String at = position + "Query[" + index + "], ";
             EntryValidation.require(!queries.get(index).name().isEmpty(), at + "missing required Name field");
@@ -70,7 +72,7 @@ final class HttpRouteRules {
                     QUERIES.contains(queries.get(index).match()),
                     at + "match type should be one of present, exact, or regex");
         }
-        List<HTTPHeaderMatch> headers = EntryValidation.orEmpty(match.headers());
+        List<HTTPHeaderMatch> headers = orEmpty(match.headers());
         for (int index = 0; index < headers.size(); index++) {
             String at = position + "Headers[" + index + "], ";
             EntryValidation.require(!headers.get(index).name().isEmpty(), at + "missing required Name field");

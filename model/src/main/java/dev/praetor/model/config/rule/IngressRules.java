@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.entry.HTTPHeaderModifiers;
@@ -28,7 +30,7 @@ final class IngressRules {
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         requireTls(entry.tls());
         Set<Integer> ports = new HashSet<>();
-        for (IngressListener listener : EntryValidation.orEmpty(entry.listeners())) {
+        for (IngressListener listener : orEmpty(entry.listeners())) {
             EntryValidation.require(
                     ports.add(listener.port()), "port " + listener.port() + " declared on two listeners");
             require(entry, listener);
@@ -49,7 +51,7 @@ final class IngressRules {
     private static void require(IngressGatewayConfigEntry entry, IngressListener listener) {
         String protocol = listener.protocol();
         String location = " (listener on port " + listener.port() + ")";
-        List<IngressService> services = EntryValidation.orEmpty(listener.services());
+        List<IngressService> services = orEmpty(listener.services());
         EntryValidation.require(
                 protocol.equals(TCP) || Protocols.isHttp(protocol),
                 "protocol must be 'tcp', 'http', 'http2', or 'grpc'. '" + protocol + "' is an unsupported protocol");
@@ -71,7 +73,7 @@ final class IngressRules {
                     names.add(service.name()),
                     "Service " + service.name() + " cannot be added multiple times" + location);
             CertificateSources.require(entry.tls(), listener, service);
-            for (String host : EntryValidation.orEmpty(service.hosts())) {
+            for (String host : orEmpty(service.hosts())) {
                 EntryValidation.require(hosts.add(host), "Hosts must be unique within a specific listener" + location);
                 requireHost(host, entry.tls().enabled());
             }
@@ -90,7 +92,7 @@ final class IngressRules {
 
     private static void requireName(IngressService service, String protocol, String location) {
         boolean wildcard = service.name().equals(EntryValidation.ALL);
-        boolean hostless = EntryValidation.orEmpty(service.hosts()).isEmpty();
+        boolean hostless = orEmpty(service.hosts()).isEmpty();
         if (protocol.equals(TCP)) {
             EntryValidation.require(!wildcard, "Wildcard service name is only valid for protocol = 'http'" + location);
             EntryValidation.require(

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.intention.IntentionHTTPHeaderPermission;
 import dev.praetor.model.config.intention.IntentionHTTPPermission;
@@ -34,7 +36,7 @@ final class IntentionRules {
         requireName("", input.name());
         requireProviders(input.jwt());
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(input.meta()));
-        List<SourceIntention> sources = EntryValidation.orEmpty(input.sources()).stream()
+        List<SourceIntention> sources = orEmpty(input.sources()).stream()
                 .map(source -> normalize(source, input.name()))
                 .map(source -> withIds ? source : withoutId(source))
                 .sorted(Comparator.comparingInt(SourceIntention::precedence).reversed())
@@ -93,7 +95,7 @@ final class IntentionRules {
 
     private static void requireProviders(@Nullable IntentionJWTRequirement tokens) {
         if (tokens != null) {
-            EntryValidation.requireNoErrors(EntryValidation.orEmpty(tokens.providers()).stream()
+            EntryValidation.requireNoErrors(orEmpty(tokens.providers()).stream()
                     .filter(provider -> provider.name().isEmpty())
                     .map(_ -> "JWT provider name is required")
                     .toList());
@@ -101,7 +103,7 @@ final class IntentionRules {
     }
 
     private static void require(String location, SourceIntention source, boolean wildcardDestination, boolean withIds) {
-        List<IntentionPermission> permissions = EntryValidation.orEmpty(source.permissions());
+        List<IntentionPermission> permissions = orEmpty(source.permissions());
         EntryValidation.require(!source.name().isEmpty(), location + ".Name is required");
         EntryValidation.require(
                 source.samenessGroup().isEmpty(),
@@ -140,7 +142,7 @@ final class IntentionRules {
         }
         String at = location + ".HTTP";
         boolean path = HttpMethods.requirePath(at, ".", http.pathExact(), http.pathPrefix(), http.pathRegex());
-        List<IntentionHTTPHeaderPermission> headers = EntryValidation.orEmpty(http.header());
+        List<IntentionHTTPHeaderPermission> headers = orEmpty(http.header());
         for (int index = 0; index < headers.size(); index++) {
             requireHeader(at + ".Header[" + index + "]", headers.get(index));
         }
@@ -148,7 +150,7 @@ final class IntentionRules {
         EntryValidation.require(
                 path
                         || !headers.isEmpty()
-                        || !EntryValidation.orEmpty(http.methods()).isEmpty(),
+                        || !orEmpty(http.methods()).isEmpty(),
                 at + " should not be empty");
         requireProviders(permission.jwt());
     }

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.chain.CookieConfig;
 import dev.praetor.model.config.chain.HashPolicy;
@@ -31,7 +33,7 @@ final class LoadBalancerRules {
                 balancer.leastRequestConfig() == null || policy.equals(LEAST_REQUEST),
                 "Bad LoadBalancer configuration. LeastRequestConfig specified for incompatible load balancing policy "
                         + quoted);
-        List<HashPolicy> hashes = EntryValidation.orEmpty(balancer.hashPolicies());
+        List<HashPolicy> hashes = orEmpty(balancer.hashPolicies());
         EntryValidation.require(
                 hashes.isEmpty() || HASH_POLICIES.contains(policy),
                 "Bad LoadBalancer configuration: HashPolicies specified for non-hash-based Policy: " + quoted);

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.Budget;
@@ -30,7 +32,7 @@ public final class PermissionCheck {
     /** Returns the first error in an entry, or an empty string. */
     public static String error(ServiceIntentionsConfigEntry entry) {
         PermissionCheck check = new PermissionCheck();
-        return EntryValidation.orEmpty(entry.sources()).stream()
+        return orEmpty(entry.sources()).stream()
                 .flatMap(source -> check.firstInvalid(source.name(), source.permissions()).stream())
                 .map(Invalid::message)
                 .findFirst()
@@ -38,7 +40,7 @@ public final class PermissionCheck {
     }
 
     public Optional<Invalid> firstInvalid(String source, @Nullable List<IntentionPermission> permissions) {
-        List<IntentionPermission> all = EntryValidation.orEmpty(permissions);
+        List<IntentionPermission> all = orEmpty(permissions);
         for (int index = 0; index < all.size(); index++) {
             try {
                 require(all.get(index).http());
@@ -55,7 +57,7 @@ public final class PermissionCheck {
             return;
         }
         requireRegex("PathRegex", http.pathRegex());
-        List<IntentionHTTPHeaderPermission> headers = EntryValidation.orEmpty(http.header());
+        List<IntentionHTTPHeaderPermission> headers = orEmpty(http.header());
         for (int index = 0; index < headers.size(); index++) {
             String name = headers.get(index).name();
             if (name.chars().anyMatch(c -> c == 0 || c == '\r' || c == '\n')) {

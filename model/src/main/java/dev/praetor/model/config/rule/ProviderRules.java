@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.intention.JSONWebKeySet;
@@ -43,7 +45,7 @@ final class ProviderRules {
         if (keys.remote() != null) {
             require(keys.remote());
         }
-        List<String> errors = EntryValidation.orEmpty(entry.locations()).stream()
+        List<String> errors = orEmpty(entry.locations()).stream()
                 .map(ProviderRules::error)
                 .filter(error -> !error.isEmpty())
                 .toList();

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.CheckServiceNodeSelectors;
@@ -119,8 +121,8 @@ final class ResolverRules {
 
     private void requireFailover(String subset, ServiceResolverFailover to) {
         String location = "Bad Failover[" + GoQuote.quote(subset) + "]";
-        List<ServiceResolverFailoverTarget> targets = EntryValidation.orEmpty(to.targets());
-        List<String> datacenters = EntryValidation.orEmpty(to.datacenters());
+        List<ServiceResolverFailoverTarget> targets = orEmpty(to.targets());
+        List<String> datacenters = orEmpty(to.datacenters());
         requireUnset(location + ": ", "Namespace", to.namespace());
         requireUnset(location + ": ", "SamenessGroup", to.samenessGroup());
         EntryValidation.require(

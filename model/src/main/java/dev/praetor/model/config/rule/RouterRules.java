@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.chain.ServiceRoute;
 import dev.praetor.model.config.chain.ServiceRouteDestination;
@@ -39,7 +41,7 @@ final class RouterRules {
                 .build();
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
-        List<ServiceRoute> routes = EntryValidation.orEmpty(entry.routes());
+        List<ServiceRoute> routes = orEmpty(entry.routes());
         for (int index = 0; index < routes.size(); index++) {
             require("Route[" + index + "]", routes.get(index));
         }
@@ -67,8 +69,8 @@ final class RouterRules {
         if (http != null) {
             literalPath = HttpMethods.requirePath(location, " ", http.pathExact(), http.pathPrefix(), http.pathRegex())
                     && http.pathRegex().isEmpty();
-            requireHeaders(location, EntryValidation.orEmpty(http.header()));
-            requireParameters(location, EntryValidation.orEmpty(http.queryParam()));
+            requireHeaders(location, orEmpty(http.header()));
+            requireParameters(location, orEmpty(http.queryParam()));
             HttpMethods.require(location + " ", http.methods());
         }
         ServiceRouteDestination destination = route.destination();
@@ -78,7 +80,7 @@ final class RouterRules {
         EntryValidation.require(
                 destination.prefixRewrite().isEmpty() || literalPath,
                 location + " cannot make use of PrefixRewrite without configuring either PathExact or PathPrefix");
-        for (String condition : EntryValidation.orEmpty(destination.retryOn())) {
+        for (String condition : orEmpty(destination.retryOn())) {
             EntryValidation.require(
                     RETRY_CONDITIONS.contains(condition),
                     location + " contains an invalid retry condition: " + GoQuote.quote(condition));

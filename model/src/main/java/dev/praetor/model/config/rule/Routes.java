@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
@@ -26,7 +28,7 @@ final class Routes {
 
     static void requireParents(@Nullable List<ResourceReference> parents) {
         Set<ResourceReference> seen = new HashSet<>();
-        for (ResourceReference parent : EntryValidation.orEmpty(parents)) {
+        for (ResourceReference parent : orEmpty(parents)) {
             EntryValidation.require(
                     parent.kind().equals(APIGatewayConfigEntry.KIND),
                     "unsupported parent kind: " + GoQuote.quote(parent.kind()) + ", must be 'api-gateway'");

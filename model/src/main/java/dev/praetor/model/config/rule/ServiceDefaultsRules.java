@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoErrors;
 import dev.praetor.model.config.entry.DestinationConfig;
@@ -84,7 +86,7 @@ final class ServiceDefaultsRules {
     }
 
     private static void addUpstreamErrors(UpstreamConfiguration upstreams, List<String> errors) {
-        for (UpstreamConfig override : EntryValidation.orEmpty(upstreams.overrides())) {
+        for (UpstreamConfig override : orEmpty(upstreams.overrides())) {
             String error = nameError(override);
             if (error.isEmpty()) {
                 error = settingsError(override);
@@ -160,7 +162,7 @@ final class ServiceDefaultsRules {
     }
 
     private static void addDestinationErrors(DestinationConfig destination, List<String> errors) {
-        List<String> addresses = EntryValidation.orEmpty(destination.addresses());
+        List<String> addresses = orEmpty(destination.addresses());
         if (addresses.isEmpty()) {
             errors.add("Destination must contain at least one valid address");
         }

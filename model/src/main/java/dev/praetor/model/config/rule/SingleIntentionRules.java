@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.intention.Intention;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +27,7 @@ public final class SingleIntentionRules {
         if (!IntentionRules.ACTIONS.contains(intention.action())) {
             errors.add("Action must be set to 'allow' or 'deny'");
         }
-        if (!EntryValidation.orEmpty(intention.permissions()).isEmpty()) {
+        if (!orEmpty(intention.permissions()).isEmpty()) {
             errors.add("Permissions must not be set when using the legacy APIs");
         }
         if (!intention.sourceType().equals(Intention.CONSUL)) {

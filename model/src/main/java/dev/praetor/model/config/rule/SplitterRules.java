@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.chain.ServiceSplit;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
@@ -16,7 +18,7 @@ final class SplitterRules {
     private SplitterRules() {}
 
     static ServiceSplitterConfigEntry validate(ServiceSplitterConfigEntry entry) {
-        List<ServiceSplit> splits = EntryValidation.orEmpty(entry.splits());
+        List<ServiceSplit> splits = orEmpty(entry.splits());
         EntryValidation.require(!entry.name().isEmpty(), "Name is required");
         EntryValidation.require(!splits.isEmpty(), "no splits configured");
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.config.gateway.TCPRouteConfigEntry;
 import dev.praetor.model.config.gateway.TCPRouteConfigEntryBuilder;
 
@@ -13,7 +15,7 @@ final class TcpRouteRules {
                 .parents(Routes.normalizeParents(input.parents()))
                 .build();
         EntryValidation.require(
-                EntryValidation.orEmpty(entry.services()).size() <= 1, "tcp-route currently only supports one service");
+                orEmpty(entry.services()).size() <= 1, "tcp-route currently only supports one service");
         Routes.requireParents(entry.parents());
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         return entry;

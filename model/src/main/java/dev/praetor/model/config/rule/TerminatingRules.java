@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.gateway.LinkedService;
 import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntry;
@@ -14,7 +16,7 @@ final class TerminatingRules {
     static TerminatingGatewayConfigEntry validate(TerminatingGatewayConfigEntry entry) {
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         Set<String> names = new HashSet<>();
-        for (LinkedService service : EntryValidation.orEmpty(entry.services())) {
+        for (LinkedService service : orEmpty(entry.services())) {
             String quoted = GoQuote.quote(service.name());
             EntryValidation.require(!service.name().isEmpty(), "Service name cannot be blank.");
             EntryValidation.require(

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -44,14 +46,14 @@ final class TlsRules {
             return "configuring max version " + maxVersion + " less than the configured min version " + minVersion
                     + " is invalid";
         }
-        if (EntryValidation.orEmpty(suites).isEmpty()) {
+        if (orEmpty(suites).isEmpty()) {
             return "";
         }
         if (minVersion.equals(VERSIONS.getLast())) {
             return "configuring CipherSuites is only applicable to connections negotiated with TLS 1.2 or earlier,"
                     + " TLSMinVersion is set to " + minVersion;
         }
-        for (String suite : EntryValidation.orEmpty(suites)) {
+        for (String suite : orEmpty(suites)) {
             if (!SUITES.contains(suite)) {
                 return "no matching Envoy TLS cipher suite found for " + suite;
             }

@@ -1,5 +1,7 @@
 package dev.praetor.server.auth.remote;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.ACLPolicy;
@@ -21,7 +23,6 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.TokenResolver;
 import java.util.List;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The RPCs that resolve a token on remote servers (wire-rpc.md section 5, ACL). Each call authenticates with the token
@@ -64,10 +65,6 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
     Reply<List<ACLRole>> roles(ACLToken token, List<String> ids) {
         ACLRoleBatchGetRequest request = new ACLRoleBatchGetRequest(ids, targetDatacenter, options(token.secretId()));
         return call(AclMethods.ROLE_RESOLVE, request, token.secretId()).map(response -> orEmpty(response.roles()));
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 
     private static QueryOptions options(String secret) {

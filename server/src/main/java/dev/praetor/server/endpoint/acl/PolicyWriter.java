@@ -1,5 +1,7 @@
 package dev.praetor.server.endpoint.acl;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import com.google.re2j.Pattern;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
@@ -22,7 +24,6 @@ import dev.praetor.state.acl.Builtin;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,10 +113,6 @@ final class PolicyWriter {
             throw new RpcException(
                     "Changing the Rules for the builtin " + existing.name() + " policy is not permitted");
         }
-    }
-
-    private static List<String> orEmpty(@Nullable List<String> list) {
-        return list == null ? List.of() : list;
     }
 
     private static RuleSet parse(String rules) {

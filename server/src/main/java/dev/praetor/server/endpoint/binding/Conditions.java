@@ -1,5 +1,7 @@
 package dev.praetor.server.endpoint.binding;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.config.entry.Condition;
 import dev.praetor.model.config.entry.ControlledEntry;
@@ -59,7 +61,7 @@ final class Conditions {
     @Nullable
     ControlledEntry applyTo(ControlledEntry entry, Instant now) {
         Map<Condition, Condition> stored = new HashMap<>();
-        Route.orEmpty(entry.status().conditions()).forEach(condition -> stored.put(at(condition, null), condition));
+        orEmpty(entry.status().conditions()).forEach(condition -> stored.put(at(condition, null), condition));
         if (stored.keySet().equals(Set.copyOf(conditions))) {
             return null;
         }

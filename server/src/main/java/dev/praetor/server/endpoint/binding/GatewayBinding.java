@@ -1,5 +1,7 @@
 package dev.praetor.server.endpoint.binding;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.MemoryLimitException;
@@ -70,10 +72,10 @@ final class GatewayBinding {
 
     GatewayBinding(APIGatewayConfigEntry gateway, EntryLookup entries) {
         this.gateway = gateway;
-        for (APIGatewayListener listener : Route.orEmpty(gateway.listeners())) {
+        for (APIGatewayListener listener : orEmpty(gateway.listeners())) {
             List<ResourceReference> found = new ArrayList<>();
             String missing = null;
-            for (ResourceReference certificate : Route.orEmpty(listener.tls().certificates())) {
+            for (ResourceReference certificate : orEmpty(listener.tls().certificates())) {
                 if (entries.find(certificate.kind(), certificate.name()) == null) {
                     missing = certificate.name();
                 } else {
@@ -99,7 +101,7 @@ final class GatewayBinding {
     /** Each listener has two conditions, which name the gateway. */
     static void requireBoundedStatus(APIGatewayConfigEntry gateway) {
         Budget budget = Budget.of(MAX_ENTRY_BYTES, "the gateway's status", "use fewer listeners or shorter names");
-        for (APIGatewayListener listener : Route.orEmpty(gateway.listeners())) {
+        for (APIGatewayListener listener : orEmpty(gateway.listeners())) {
             budget.charge(2L
                     * (Conditions.CONDITION_BYTES
                             + gateway.name().length()

@@ -1,5 +1,7 @@
 package dev.praetor.server.endpoint.binding;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.entry.ResourceReference;
@@ -11,7 +13,6 @@ import dev.praetor.state.config.FindEntries;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of an HTTP or TCP route that binding depends on.
@@ -67,9 +68,5 @@ record Route(
                 .anyMatch(host -> listenerHost.startsWith("*")
                         ? host.endsWith(listenerHost.substring(1))
                         : host.equals(listenerHost));
-    }
-
-    static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 }

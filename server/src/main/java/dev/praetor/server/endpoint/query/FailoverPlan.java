@@ -1,10 +1,11 @@
 package dev.praetor.server.endpoint.query;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.query.QueryFailoverOptions;
 import dev.praetor.model.query.QueryFailoverTarget;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Chooses the failover targets of a query that found no local instances (semantics.md row 9.5). Pure. */
 final class FailoverPlan {
@@ -43,9 +44,5 @@ final class FailoverPlan {
 
     private static List<QueryFailoverTarget> datacenters(List<String> names) {
         return names.stream().map(name -> new QueryFailoverTarget("", name)).toList();
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
     }
 }

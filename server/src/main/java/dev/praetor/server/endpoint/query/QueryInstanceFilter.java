@@ -1,5 +1,7 @@
 package dev.praetor.server.endpoint.query;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.query.ServiceQuery;
@@ -42,10 +44,6 @@ record QueryInstanceFilter(
                         .toList()),
                 Filters.orEmpty(service.nodeMeta()),
                 Filters.orEmpty(service.serviceMeta()));
-    }
-
-    private static List<String> orEmpty(@Nullable List<String> strings) {
-        return strings == null ? List.of() : strings;
     }
 
     @Override

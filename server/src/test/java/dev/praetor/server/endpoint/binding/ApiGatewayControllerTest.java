@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.binding;
 
+import static dev.praetor.base.Lists.orEmpty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -100,7 +101,7 @@ class ApiGatewayControllerTest {
 
     private List<String> reasons(String kind, String name) {
         ControlledEntry entry = (ControlledEntry) Objects.requireNonNull(entry(kind, name));
-        return Route.orEmpty(entry.status().conditions()).stream()
+        return orEmpty(entry.status().conditions()).stream()
                 .map(Condition::reason)
                 .toList();
     }
@@ -108,7 +109,7 @@ class ApiGatewayControllerTest {
     private List<String> boundRoutes() {
         BoundAPIGatewayConfigEntry bound =
                 (BoundAPIGatewayConfigEntry) Objects.requireNonNull(entry("bound-api-gateway", "edge"));
-        return Route.orEmpty(Route.orEmpty(bound.listeners()).getFirst().routes()).stream()
+        return orEmpty(orEmpty(bound.listeners()).getFirst().routes()).stream()
                 .map(ResourceReference::name)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.connect.envoy;
 
+import dev.praetor.base.Lists;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -12,7 +13,6 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.envoy.common.Authority;
-import dev.praetor.envoy.common.Lists;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import java.io.IOException;

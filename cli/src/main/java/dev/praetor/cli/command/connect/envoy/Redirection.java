@@ -1,6 +1,6 @@
 package dev.praetor.cli.command.connect.envoy;
 
-import dev.praetor.envoy.common.Lists;
+import dev.praetor.base.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

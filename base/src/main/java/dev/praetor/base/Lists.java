@@ -1,4 +1,4 @@
-package dev.praetor.envoy.common;
+package dev.praetor.base;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -6,8 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Helpers for immutable lists. */
 public final class Lists {
+
     private Lists() {}
 
+    /** Returns an empty list for null, which is how Go encodes a nil slice. */
     public static <T> List<T> orEmpty(@Nullable List<T> list) {
         return list == null ? List.of() : list;
     }
