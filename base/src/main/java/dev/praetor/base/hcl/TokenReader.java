@@ -27,11 +27,6 @@ final class TokenReader {
         return current;
     }
 
-    /** Returns the last token read, even if it was pushed back. */
-    Token current() {
-        return current;
-    }
-
     void pushBack() {
         isPushedBack = true;
     }

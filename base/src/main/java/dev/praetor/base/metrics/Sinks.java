@@ -13,10 +13,6 @@ final class Sinks {
         this.names = names;
     }
 
-    boolean isEmpty() {
-        return all.isEmpty();
-    }
-
     void names(MetricNames changed) {
         names = changed;
     }

@@ -55,11 +55,6 @@ final class RejoinLog {
         this.timers = timers;
     }
 
-    /** Returns a log that persists nothing. */
-    static RejoinLog none(LamportClock clock, Timers timers) {
-        return new RejoinLog(new RejoinState(), 0, clock, false, null, timers);
-    }
-
     void start() {
         if (writer != null) {
             timers.schedule(FLUSH_INTERVAL, this::tick);

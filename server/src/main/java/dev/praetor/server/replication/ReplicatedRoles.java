@@ -38,8 +38,8 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     @Override
     public Reply<Listing<ACLRole>> list(Primary primary, QueryOptions options) {
         return primary.call(AclMethods.ROLE_LIST, new ACLRoleListRequest("", datacenter, options))
-                .map(response -> new Listing<>(
-                        orEmpty(response.roles()), response.meta().index()));
+                .map(response ->
+                        new Listing<>(orEmpty(response.roles()), response.meta().index()));
     }
 
     @Override

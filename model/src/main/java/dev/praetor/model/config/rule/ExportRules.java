@@ -17,8 +17,7 @@ final class ExportRules {
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         List<ExportedService> services = orEmpty(entry.services());
         for (int index = 0; index < services.size(); index++) {
-            List<ServiceConsumer> consumers =
-                    orEmpty(services.get(index).consumers());
+            List<ServiceConsumer> consumers = orEmpty(services.get(index).consumers());
             for (int position = 0; position < consumers.size(); position++) {
                 requireCommunity("Services[" + index + "].Consumers[" + position + "]: ", consumers.get(position));
             }

@@ -148,10 +148,7 @@ final class IntentionRules {
         }
         HttpMethods.require(at + ".", http.methods());
         EntryValidation.require(
-                path
-                        || !headers.isEmpty()
-                        || !orEmpty(http.methods()).isEmpty(),
-                at + " should not be empty");
+                path || !headers.isEmpty() || !orEmpty(http.methods()).isEmpty(), at + " should not be empty");
         requireProviders(permission.jwt());
     }
 

@@ -14,8 +14,7 @@ final class TcpRouteRules {
         TCPRouteConfigEntry entry = TCPRouteConfigEntryBuilder.from(input)
                 .parents(Routes.normalizeParents(input.parents()))
                 .build();
-        EntryValidation.require(
-                orEmpty(entry.services()).size() <= 1, "tcp-route currently only supports one service");
+        EntryValidation.require(orEmpty(entry.services()).size() <= 1, "tcp-route currently only supports one service");
         Routes.requireParents(entry.parents());
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         return entry;

@@ -25,7 +25,8 @@ import java.util.TreeMap;
  *
  * @param datacenter the local datacenter
  */
-public record CatalogListDatacenters(Pools pools, String datacenter) implements ServiceMethod<DatacentersRequest, List<String>> {
+public record CatalogListDatacenters(Pools pools, String datacenter)
+        implements ServiceMethod<DatacentersRequest, List<String>> {
 
     @Override
     public Reply<RpcResponse<List<String>>> call(DatacentersRequest request, Permissions permissions) {

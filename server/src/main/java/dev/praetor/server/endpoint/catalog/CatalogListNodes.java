@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Lists nodes, filtered by metadata. */
-public record CatalogListNodes(Watches watches, DistanceSorter sorter) implements ServiceMethod<DCSpecificRequest, IndexedNodes> {
+public record CatalogListNodes(Watches watches, DistanceSorter sorter)
+        implements ServiceMethod<DCSpecificRequest, IndexedNodes> {
 
     private static final DistanceSorter.Rows<IndexedNodes, Node> ROWS = new DistanceSorter.Rows<>(
             IndexedNodes::nodes, Node::node, (response, sorted) -> new IndexedNodes(sorted, response.meta()));

@@ -32,7 +32,8 @@ import java.util.List;
  * Reads a node, by name or ID, and the list of its services. Both are absent if the node is unknown. A caller with
  * write access to the node, such as its agent, also gets the pending removals.
  */
-public record CatalogNodeServiceList(Watches watches, Proposals proposals, Clock clock) implements ServiceMethod<NodeSpecificRequest, IndexedNodeServiceList> {
+public record CatalogNodeServiceList(Watches watches, Proposals proposals, Clock clock)
+        implements ServiceMethod<NodeSpecificRequest, IndexedNodeServiceList> {
 
     @Override
     public Reply<RpcResponse<IndexedNodeServiceList>> call(NodeSpecificRequest request, Permissions permissions) {

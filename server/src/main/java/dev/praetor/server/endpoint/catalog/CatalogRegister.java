@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Registers a node, a service and checks in one command (semantics.md 4.1, http-api.md 2.3.1). */
-public record CatalogRegister(Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved, Pool lan) implements ServiceMethod<RegisterRequest, Nothing> {
+public record CatalogRegister(
+        Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved, Pool lan)
+        implements ServiceMethod<RegisterRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions permissions) {

@@ -29,7 +29,8 @@ import java.util.List;
  * Lists the instances of a service, or its mesh endpoints, with their nodes. Without a service name, lists the
  * instances at an address.
  */
-public record CatalogServiceNodes(Watches watches, DistanceSorter sorter) implements ServiceMethod<ServiceSpecificRequest, IndexedServiceNodes> {
+public record CatalogServiceNodes(Watches watches, DistanceSorter sorter)
+        implements ServiceMethod<ServiceSpecificRequest, IndexedServiceNodes> {
 
     private static final DistanceSorter.Rows<IndexedServiceNodes, ServiceNode> ROWS = new DistanceSorter.Rows<>(
             IndexedServiceNodes::serviceNodes,

@@ -16,7 +16,8 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 
 /** Writes a config entry. Returns true if it was written or an identical entry already exists. */
-public record ConfigEntryApply(Proposals proposals, VirtualIpActivation virtualIps) implements ServiceMethod<ConfigEntryRequest, Boolean> {
+public record ConfigEntryApply(Proposals proposals, VirtualIpActivation virtualIps)
+        implements ServiceMethod<ConfigEntryRequest, Boolean> {
 
     @Override
     public Reply<RpcResponse<Boolean>> call(ConfigEntryRequest request, Permissions permissions) {

@@ -12,7 +12,8 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 
 /** Deletes a config entry. Succeeds even if it does not exist. */
-public record ConfigEntryDelete(Proposals proposals) implements ServiceMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> {
+public record ConfigEntryDelete(Proposals proposals)
+        implements ServiceMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> {
 
     @Override
     public Reply<RpcResponse<ConfigEntryDeleteResponse>> call(ConfigEntryRequest request, Permissions permissions) {

@@ -12,7 +12,8 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.GetConfigEntry;
 
 /** Reads one config entry. */
-record ConfigEntryGet(Watches watches, StatusBarrier status) implements ServiceMethod<ConfigEntryQuery, ConfigEntryResponse> {
+record ConfigEntryGet(Watches watches, StatusBarrier status)
+        implements ServiceMethod<ConfigEntryQuery, ConfigEntryResponse> {
 
     @Override
     public Reply<RpcResponse<ConfigEntryResponse>> call(ConfigEntryQuery request, Permissions permissions) {

@@ -19,7 +19,8 @@ import dev.praetor.state.config.ListConfigEntries;
 import java.util.List;
 
 /** Lists the config entries of one kind or of all kinds. Only {@code service-defaults} supports filtering. */
-record ConfigEntryList(Watches watches, StatusBarrier status) implements ServiceMethod<ConfigEntryQuery, IndexedConfigEntries> {
+record ConfigEntryList(Watches watches, StatusBarrier status)
+        implements ServiceMethod<ConfigEntryQuery, IndexedConfigEntries> {
 
     @Override
     public Reply<RpcResponse<IndexedConfigEntries>> call(ConfigEntryQuery request, Permissions permissions) {

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** Lists the config entries of several kinds, for replication to other datacenters. */
-public record ConfigEntryListAll(Watches watches) implements ServiceMethod<ConfigEntryListAllRequest, IndexedGenericConfigEntries> {
+public record ConfigEntryListAll(Watches watches)
+        implements ServiceMethod<ConfigEntryListAllRequest, IndexedGenericConfigEntries> {
 
     /** Old Consul servers send no kinds and support only these. */
     private static final List<String> LEGACY_KINDS = List.of(

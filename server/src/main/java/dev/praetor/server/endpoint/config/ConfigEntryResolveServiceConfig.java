@@ -15,7 +15,8 @@ import dev.praetor.state.config.ResolveServiceConfig;
 import dev.praetor.state.config.Tracked;
 
 /** Resolves the central configuration of a proxy or gateway. */
-record ConfigEntryResolveServiceConfig(Watches watches, Proposals proposals) implements ServiceMethod<ServiceConfigRequest, ServiceConfigResponse> {
+record ConfigEntryResolveServiceConfig(Watches watches, Proposals proposals)
+        implements ServiceMethod<ServiceConfigRequest, ServiceConfigResponse> {
 
     @Override
     public Reply<RpcResponse<ServiceConfigResponse>> call(ServiceConfigRequest request, Permissions permissions) {

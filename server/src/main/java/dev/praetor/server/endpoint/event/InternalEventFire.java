@@ -13,7 +13,8 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.events.EventBroadcast;
 
 /** Broadcasts a user event to all agents in this datacenter. Does not require a leader (http-api.md row 94). */
-public record InternalEventFire(EventBroadcast broadcast) implements ServiceMethod<EventFireRequest, EventFireResponse> {
+public record InternalEventFire(EventBroadcast broadcast)
+        implements ServiceMethod<EventFireRequest, EventFireResponse> {
 
     @Override
     public Reply<RpcResponse<EventFireResponse>> call(EventFireRequest request, Permissions permissions) {

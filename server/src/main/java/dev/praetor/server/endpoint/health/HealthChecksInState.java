@@ -18,7 +18,8 @@ import dev.praetor.state.catalog.ListChecksInState;
 import dev.praetor.state.table.Scope;
 
 /** Lists the checks with a given status, or all checks. */
-public record HealthChecksInState(Watches watches, DistanceSorter sorter) implements ServiceMethod<ChecksInStateRequest, IndexedHealthChecks> {
+public record HealthChecksInState(Watches watches, DistanceSorter sorter)
+        implements ServiceMethod<ChecksInStateRequest, IndexedHealthChecks> {
 
     static final DistanceSorter.Rows<IndexedHealthChecks, HealthCheck> ROWS = new DistanceSorter.Rows<>(
             IndexedHealthChecks::healthChecks,

@@ -17,7 +17,8 @@ import dev.praetor.state.catalog.ListServiceChecks;
 import dev.praetor.state.table.Scope;
 
 /** Reads the checks of a service's instances. */
-public record HealthServiceChecks(Watches watches, DistanceSorter sorter) implements ServiceMethod<ServiceSpecificRequest, IndexedHealthChecks> {
+public record HealthServiceChecks(Watches watches, DistanceSorter sorter)
+        implements ServiceMethod<ServiceSpecificRequest, IndexedHealthChecks> {
 
     @Override
     public Reply<RpcResponse<IndexedHealthChecks>> call(ServiceSpecificRequest request, Permissions permissions) {

@@ -31,7 +31,8 @@ import dev.praetor.state.table.Scope;
 import java.util.List;
 
 /** Lists the instances of a service, or its mesh endpoints, with their nodes and checks. */
-public record HealthServiceNodes(Watches watches, DistanceSorter sorter) implements ServiceMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> {
+public record HealthServiceNodes(Watches watches, DistanceSorter sorter)
+        implements ServiceMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> {
 
     private static final DistanceSorter.Rows<IndexedCheckServiceNodes, CheckServiceNode> ROWS =
             new DistanceSorter.Rows<>(

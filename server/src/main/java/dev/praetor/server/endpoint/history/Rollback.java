@@ -35,7 +35,8 @@ import java.util.Collection;
  * Restores keys or a config entry to their content at a point, in one write. Other writes to the selection
  * wait while the final plan is made and applied. It uses commands that every release knows.
  */
-record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary, boolean keyList) implements ServiceMethod<RollbackRequest, RollbackResponse> {
+record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary, boolean keyList)
+        implements ServiceMethod<RollbackRequest, RollbackResponse> {
 
     @Override
     public Reply<RpcResponse<RollbackResponse>> call(RollbackRequest request, Permissions permissions) {

@@ -24,7 +24,8 @@ import java.util.List;
  *
  * @param allowByDefault whether to allow a connection that matches no intention
  */
-public record IntentionCheck(Consensus consensus, boolean allowByDefault) implements ServiceMethod<IntentionQueryRequest, IntentionQueryCheckResponse> {
+public record IntentionCheck(Consensus consensus, boolean allowByDefault)
+        implements ServiceMethod<IntentionQueryRequest, IntentionQueryCheckResponse> {
 
     @Override
     public Reply<RpcResponse<IntentionQueryCheckResponse>> call(

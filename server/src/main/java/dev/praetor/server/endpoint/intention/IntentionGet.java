@@ -22,7 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one intention, by ID or by source and destination name. */
-public record IntentionGet(Watches watches, Proposals proposals) implements ServiceMethod<IntentionQueryRequest, IndexedIntentions> {
+public record IntentionGet(Watches watches, Proposals proposals)
+        implements ServiceMethod<IntentionQueryRequest, IndexedIntentions> {
 
     private static final String NOT_FOUND = "Intention not found";
 

@@ -17,7 +17,8 @@ import dev.praetor.state.peering.PeeringQueries;
 import java.util.List;
 
 /** Lists the services exported to a peer. A token with {@code mesh:write} sees all of them. */
-public record InternalExportedServicesForPeer(Watches watches) implements ServiceMethod<ServiceDumpRequest, IndexedServiceList> {
+public record InternalExportedServicesForPeer(Watches watches)
+        implements ServiceMethod<ServiceDumpRequest, IndexedServiceList> {
 
     @Override
     public Reply<RpcResponse<IndexedServiceList>> call(ServiceDumpRequest request, Permissions permissions) {

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Lists all service instances, or those of one kind, with their nodes and checks. Also lists the services of all
  * gateways.
  */
-public record InternalServiceDump(Watches watches) implements ServiceMethod<ServiceDumpRequest, IndexedNodesWithGateways> {
+public record InternalServiceDump(Watches watches)
+        implements ServiceMethod<ServiceDumpRequest, IndexedNodesWithGateways> {
 
     private static final AclFilter<DumpServices.Dump> READABLE =
             new AclFilter<>(List.of(Resource.NODE, Resource.SERVICE), InternalServiceDump::readable);

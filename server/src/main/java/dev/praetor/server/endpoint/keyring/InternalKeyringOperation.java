@@ -25,7 +25,8 @@ import java.util.List;
  *
  * @param datacenter the local datacenter
  */
-public record InternalKeyringOperation(Pools pools, String datacenter, DatacenterCalls remoteDatacenters) implements ServiceMethod<KeyringRequest, KeyringResponses> {
+public record InternalKeyringOperation(Pools pools, String datacenter, DatacenterCalls remoteDatacenters)
+        implements ServiceMethod<KeyringRequest, KeyringResponses> {
 
     @Override
     public Reply<RpcResponse<KeyringResponses>> call(KeyringRequest request, Permissions permissions) {

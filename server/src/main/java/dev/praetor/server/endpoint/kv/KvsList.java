@@ -18,7 +18,8 @@ import dev.praetor.state.kv.ListEntries;
  *
  * @param keyList whether listing requires {@code list} access ({@code acl.enable_key_list_policy})
  */
-public record KvsList(Consensus consensus, Watches watches, boolean keyList) implements ServiceMethod<KeyRequest, IndexedDirEntries> {
+public record KvsList(Consensus consensus, Watches watches, boolean keyList)
+        implements ServiceMethod<KeyRequest, IndexedDirEntries> {
 
     @Override
     public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions permissions) {

@@ -26,7 +26,8 @@ import java.util.List;
  *
  * @param keyList whether listing requires {@code list} access ({@code acl.enable_key_list_policy})
  */
-public record KvsListKeys(Consensus consensus, Watches watches, boolean keyList) implements ServiceMethod<KeyListRequest, IndexedKeyList> {
+public record KvsListKeys(Consensus consensus, Watches watches, boolean keyList)
+        implements ServiceMethod<KeyListRequest, IndexedKeyList> {
 
     @Override
     public Reply<RpcResponse<IndexedKeyList>> call(KeyListRequest request, Permissions permissions) {

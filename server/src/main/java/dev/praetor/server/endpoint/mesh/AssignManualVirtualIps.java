@@ -23,7 +23,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Replaces a service's manual virtual IPs (http-api.md row 160). */
-record AssignManualVirtualIps(Proposals proposals) implements ServiceMethod<ManualVirtualIpsRequest, ManualVirtualIpsResponse> {
+record AssignManualVirtualIps(Proposals proposals)
+        implements ServiceMethod<ManualVirtualIpsRequest, ManualVirtualIpsResponse> {
 
     private static final int MAX_ADDRESSES = 8;
     private static final Pattern IPV4 =

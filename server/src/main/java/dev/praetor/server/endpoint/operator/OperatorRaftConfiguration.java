@@ -21,7 +21,8 @@ import java.util.function.UnaryOperator;
  * @param autopilot supplies the other servers' last log indexes
  * @param nodeNames maps a node ID to its name, or to {@code (unknown)}
  */
-public record OperatorRaftConfiguration(Consensus consensus, Autopilot autopilot, UnaryOperator<String> nodeNames) implements ServiceMethod<DCSpecificRequest, RaftConfigurationResponse> {
+public record OperatorRaftConfiguration(Consensus consensus, Autopilot autopilot, UnaryOperator<String> nodeNames)
+        implements ServiceMethod<DCSpecificRequest, RaftConfigurationResponse> {
 
     private static final String PROTOCOL_VERSION = "3";
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param self this server's node ID
  */
-public record OperatorTransferLeader(Consensus consensus, String self) implements ServiceMethod<LeaderTransferRequest, Boolean> {
+public record OperatorTransferLeader(Consensus consensus, String self)
+        implements ServiceMethod<LeaderTransferRequest, Boolean> {
 
     @Override
     public Reply<RpcResponse<Boolean>> call(LeaderTransferRequest request, Permissions permissions) {

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Reports catalog usage for this datacenter or for all (http-api.md row 118). As in Consul, the server responds from
  * its own state even without a leader, and only the leader can serve a consistent read.
  */
-public record OperatorUsage(Watches watches, String datacenter, DatacenterCalls remoteDatacenters) implements ServiceMethod<OperatorUsageRequest, Usage> {
+public record OperatorUsage(Watches watches, String datacenter, DatacenterCalls remoteDatacenters)
+        implements ServiceMethod<OperatorUsageRequest, Usage> {
 
     @Override
     public Reply<RpcResponse<Usage>> call(OperatorUsageRequest request, Permissions permissions) {

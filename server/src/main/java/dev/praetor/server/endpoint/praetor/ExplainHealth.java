@@ -30,7 +30,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Explains why a service or node is unhealthy: which checks fail, since when, and how to fix them. */
-public record ExplainHealth(Watches watches, CheckHistory history, Function<HealthCheck, String> probingServer) implements ServiceMethod<ExplainHealthRequest, IndexedHealthExplanation> {
+public record ExplainHealth(Watches watches, CheckHistory history, Function<HealthCheck, String> probingServer)
+        implements ServiceMethod<ExplainHealthRequest, IndexedHealthExplanation> {
 
     @Override
     public Reply<RpcResponse<IndexedHealthExplanation>> call(ExplainHealthRequest request, Permissions permissions) {

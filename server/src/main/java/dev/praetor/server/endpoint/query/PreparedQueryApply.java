@@ -27,7 +27,8 @@ import java.util.function.Supplier;
  *
  * @param newId generates random UUIDs
  */
-public record PreparedQueryApply(Proposals proposals, Supplier<String> newId) implements ServiceMethod<PreparedQueryRequest, String> {
+public record PreparedQueryApply(Proposals proposals, Supplier<String> newId)
+        implements ServiceMethod<PreparedQueryRequest, String> {
 
     private static final String APPLY_FAILED = "raft apply failed: ";
 

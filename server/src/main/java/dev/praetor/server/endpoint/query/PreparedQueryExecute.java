@@ -17,7 +17,8 @@ import dev.praetor.state.StateSnapshot;
  * Executes a prepared query locally, and fails over if it finds nothing. Randomly ordered responses share the encoded
  * instances, and each is shuffled again when it is written.
  */
-public record PreparedQueryExecute(Consensus consensus, QueryResolver resolver, QuerySearch search, QueryOrder order, Failover failover)
+public record PreparedQueryExecute(
+        Consensus consensus, QueryResolver resolver, QuerySearch search, QueryOrder order, Failover failover)
         implements ServiceMethod<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> {
 
     @Override

@@ -19,7 +19,8 @@ import dev.praetor.state.query.GetPreparedQuery;
 import java.util.List;
 
 /** Reads one prepared query by ID or name. Anyone who knows the ID of an unnamed query can read it. */
-public record PreparedQueryGet(Watches watches, Proposals proposals) implements ServiceMethod<PreparedQuerySpecificRequest, IndexedPreparedQueries> {
+public record PreparedQueryGet(Watches watches, Proposals proposals)
+        implements ServiceMethod<PreparedQuerySpecificRequest, IndexedPreparedQueries> {
 
     @Override
     public Reply<RpcResponse<IndexedPreparedQueries>> call(

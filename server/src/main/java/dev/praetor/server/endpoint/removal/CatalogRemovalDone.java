@@ -17,7 +17,8 @@ import dev.praetor.state.modules.MessageType;
  * Deletes a removal mark after the agent has processed it. Does nothing if the mark is already gone or a later removal
  * has replaced it.
  */
-public record CatalogRemovalDone(Proposals proposals, String datacenter) implements ServiceMethod<RemovalDoneRequest, Nothing> {
+public record CatalogRemovalDone(Proposals proposals, String datacenter)
+        implements ServiceMethod<RemovalDoneRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RemovalDoneRequest request, Permissions permissions) {

@@ -30,7 +30,9 @@ import java.util.function.Supplier;
  * @param newId generates random UUIDs
  * @param minTtl {@code session_ttl_min}, 10 s by default
  */
-public record SessionApply(Consensus consensus, Proposals proposals, SessionExpiry expiry, Supplier<String> newId, Duration minTtl) implements ServiceMethod<SessionRequest, String> {
+public record SessionApply(
+        Consensus consensus, Proposals proposals, SessionExpiry expiry, Supplier<String> newId, Duration minTtl)
+        implements ServiceMethod<SessionRequest, String> {
 
     private static final String CREATE = "create";
     private static final String DESTROY = "destroy";

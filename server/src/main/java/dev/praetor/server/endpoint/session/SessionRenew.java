@@ -19,7 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Resets a session's TTL on the leader. Writes nothing, so no index changes (semantics.md 3.2, 3.5). */
-public record SessionRenew(Consensus consensus, SessionExpiry expiry) implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
+public record SessionRenew(Consensus consensus, SessionExpiry expiry)
+        implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
 
     @Override
     public Reply<RpcResponse<IndexedSessions>> call(SessionSpecificRequest request, Permissions permissions) {

@@ -24,7 +24,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param enrollment revokes pruned nodes; null unless {@code init} or {@code join} set up this agent
  */
-public record ForceLeaveHandler(CommonParameters parameters, AgentDescription agent, @Nullable Router enrollment) implements Handler {
+public record ForceLeaveHandler(
+        CommonParameters parameters,
+        AgentDescription agent,
+        @Nullable Router enrollment) implements Handler {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
 
