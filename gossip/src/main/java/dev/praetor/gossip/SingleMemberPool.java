@@ -1,5 +1,6 @@
 package dev.praetor.gossip;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoBase64;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A single-member pool without a network, for agents embedded in a test or another program. User events are delivered
  * locally, immediately and in order, with the same size limits as on a network (wire-gossip.md rows 7.1 and 7.11). It
- * can join only itself. Guarded by this object's lock, which is held while the listener handles an event.
+ * can join only itself. Thread-safe. The lock is held while the listener handles an event.
  */
 public final class SingleMemberPool implements Pool {
 
@@ -28,7 +29,11 @@ public final class SingleMemberPool implements Pool {
     private static final int USER_EVENT = 3;
 
     private final PoolListener listener;
+
+    @GuardedBy("this")
     private Member self;
+
+    @GuardedBy("this")
     private long clock = 1;
 
     /** Creates the pool. The listener receives only user events, because no member joins or leaves. */

@@ -1,5 +1,6 @@
 package dev.praetor.agent;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import java.util.ArrayList;
@@ -8,13 +9,12 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A component that may still be starting when the HTTP port opens. Callers wait until it is available. Thread-safe; the
- * waiter list is guarded by this object's lock.
- */
+/** A component that may still be starting when the HTTP port opens. Callers wait until it is available. Thread-safe. */
 final class DeferredComponent<T> {
 
     private volatile @Nullable T created;
+
+    @GuardedBy("this")
     private List<PendingReply<T>> waiters = new ArrayList<>();
 
     /** Returns a reply that completes when the component is available. */

@@ -1,5 +1,6 @@
 package dev.praetor.agent;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.config.NetworkConfig;
@@ -52,8 +53,13 @@ final class GrpcPorts {
     private final RuntimeConfig config;
     private final HttpListeners http;
     private final Supplier<Methods> methods;
+
+    @GuardedBy("this")
     private @Nullable ChannelTakeover peerService;
+
     private @Nullable GrpcServer server;
+
+    @GuardedBy("this")
     private @Nullable ChannelTakeover service;
 
     private GrpcPorts(AgentContext agent, HttpListeners http, Supplier<Methods> methods) {

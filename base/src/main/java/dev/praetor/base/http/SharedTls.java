@@ -1,5 +1,6 @@
 package dev.praetor.base.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.tls.ServerName;
 import dev.praetor.base.tls.ServerTrust;
 import dev.praetor.base.tls.SystemCas;
@@ -20,6 +21,8 @@ public final class SharedTls implements Connector.Tls {
     private final @Nullable List<X509Certificate> trusted;
     private final SystemCas systemCas;
     private final String serverName;
+
+    @GuardedBy("this")
     private @Nullable SSLSocketFactory factory;
 
     private SharedTls(

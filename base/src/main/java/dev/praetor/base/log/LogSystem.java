@@ -1,5 +1,6 @@
 package dev.praetor.base.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,6 +52,7 @@ public final class LogSystem implements ILoggerFactory {
     /** An output in use. */
     public final class Attachment implements AutoCloseable {
 
+        @GuardedBy("LogSystem.this")
         private LogOutputs.Output output;
 
         private Attachment(LogOutputs.Output output) {

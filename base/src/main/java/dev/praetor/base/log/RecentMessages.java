@@ -1,5 +1,6 @@
 package dev.praetor.base.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,10 @@ final class RecentMessages {
     private static final int MAX_MESSAGES = 64;
     private static final int MAX_LENGTH = 1024;
 
+    @GuardedBy("this")
     private final Set<String> seen = new HashSet<>();
+
+    @GuardedBy("this")
     private long windowStart;
 
     synchronized boolean isRepeat(String message, long nowNanos) {

@@ -1,5 +1,6 @@
 package dev.praetor.base.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log file that rotates by age or size. The current file keeps its name, and rotated files get a nanosecond timestamp
  * suffix (config.md section 6, log_file). If another program such as logrotate moves or deletes the file, it is
- * recreated within a second. New files are accessible only to their owner. All state is guarded by this object's lock.
+ * recreated within a second. New files are accessible only to their owner. Thread-safe.
  */
 public final class RotatingFile implements LogSink, AutoCloseable {
 
@@ -39,12 +40,20 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     private final Duration maximumAge;
     private final int maximumFiles;
     private final LongSupplier nanoTime;
+
+    @GuardedBy("this")
     private @Nullable OutputStream out;
     /** The file system's key for the open file; {@code null} if it provides none. */
+    @GuardedBy("this")
     private @Nullable Object key;
 
+    @GuardedBy("this")
     private long bytes;
+
+    @GuardedBy("this")
     private long openedNanos;
+
+    @GuardedBy("this")
     private long checkedNanos;
 
     private RotatingFile(Path file, long maximumBytes, Duration maximumAge, int maximumFiles, LongSupplier nanoTime) {
@@ -106,6 +115,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     }
 
     /** Checks once a second whether the path still refers to the open file, and reopens it if not. */
+    @GuardedBy("this")
     private void reopenIfMoved() {
         long now = nanoTime.getAsLong();
         if (now - checkedNanos < CHECK_INTERVAL_NANOS) {
@@ -121,6 +131,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private boolean isMoved() throws IOException {
         try {
             return !Objects.equals(key, keyOfPath());
@@ -145,6 +156,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private boolean isRotationDue() {
         return (maximumBytes > 0 && bytes >= maximumBytes)
                 || nanoTime.getAsLong() - openedNanos >= maximumAge.toNanos();

@@ -1,5 +1,6 @@
 package dev.praetor.base.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * write. When the buffer is full, lines are dropped and their count is logged later, because a full pipe must not block
  * an event loop.
  *
- * <p>The buffer is guarded by this object's lock; the stream is confined to the writer thread.
+ * <p>Thread-safe. The stream is confined to the writer thread.
  */
 public final class StreamSink implements LogSink, AutoCloseable {
 
@@ -20,13 +21,28 @@ public final class StreamSink implements LogSink, AutoCloseable {
 
     private final OutputStream out;
     private final Thread writer;
+
+    @GuardedBy("this")
     private byte[] pending = new byte[16 * 1024];
+
+    @GuardedBy("this")
     private byte[] spare = new byte[16 * 1024];
+
+    @GuardedBy("this")
     private int length;
+
+    @GuardedBy("this")
     private long accepted;
+
+    @GuardedBy("this")
     private long written;
+
+    @GuardedBy("this")
     private long dropped;
+
     private volatile int flushWaiters;
+
+    @GuardedBy("this")
     private boolean closed;
 
     public StreamSink(OutputStream out, String threadName) {

@@ -1,5 +1,6 @@
 package dev.praetor.base.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,10 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BoundedCache<K, V> {
 
+    @GuardedBy("this")
     private final LinkedHashMap<K, Sized<V>> entries = new LinkedHashMap<>();
+
     private final int maxEntries;
     private final long maxBytes;
     private final @Nullable HeapPool memory;
+
+    @GuardedBy("this")
     private long bytes;
 
     private record Sized<V>(V value, long bytes) {}
@@ -66,6 +71,7 @@ public final class BoundedCache<K, V> {
         return fits;
     }
 
+    @GuardedBy("this")
     private void insert(K key, V value, long size) {
         Sized<V> replaced = entries.put(key, new Sized<>(value, size));
         count(size - (replaced == null ? 0 : replaced.bytes()));
@@ -87,6 +93,7 @@ public final class BoundedCache<K, V> {
         evict(null, 0, 0, evict);
     }
 
+    @GuardedBy("this")
     private boolean evict(@Nullable K spared, int added, long growth, Predicate<V> evict) {
         long allowed = memory == null ? maxBytes : memory.allowance();
         Iterator<Map.Entry<K, Sized<V>>> oldestFirst = entries.entrySet().iterator();
@@ -108,6 +115,7 @@ public final class BoundedCache<K, V> {
         count(removed == null ? 0 : -removed.bytes());
     }
 
+    @GuardedBy("this")
     private void count(long growth) {
         bytes += growth;
         if (memory != null) {

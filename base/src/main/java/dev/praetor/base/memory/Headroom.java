@@ -1,5 +1,6 @@
 package dev.praetor.base.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -32,11 +33,14 @@ public final class Headroom {
     private final LongSupplier nanoTime;
 
     /** Bytes in use after the last collection. */
+    @GuardedBy("this")
     private long live;
 
     /** Bytes allowed since the last collection. */
+    @GuardedBy("this")
     private long granted;
 
+    @GuardedBy("this")
     private long reuseUntil;
 
     Headroom(long heap, LongSupplier used, Runnable collector, LongSupplier nanoTime) {
@@ -70,6 +74,7 @@ public final class Headroom {
         return fits;
     }
 
+    @GuardedBy("this")
     private boolean fitsWithoutGarbage(long bytes) {
         if (!fits(0, bytes)) {
             return false;

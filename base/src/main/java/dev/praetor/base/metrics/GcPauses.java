@@ -1,5 +1,6 @@
 package dev.praetor.base.metrics;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.management.GarbageCollectionNotificationInfo;
 import dev.praetor.base.time.Clock;
 import java.lang.management.GarbageCollectorMXBean;
@@ -29,7 +30,8 @@ public final class GcPauses implements AutoCloseable {
     private final Clock clock;
     private final NotificationListener listener;
 
-    /** The pauses that are longer than all later ones, oldest first. Guarded by {@code this}. */
+    /** The pauses that are longer than all later ones, oldest first. */
+    @GuardedBy("this")
     private final Deque<Pause> longest = new ArrayDeque<>();
 
     private GcPauses(Clock clock, LongConsumer observer) {

@@ -1,5 +1,6 @@
 package dev.praetor.base.metrics;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -33,7 +34,10 @@ public final class Metrics implements AutoCloseable {
     private final ConcurrentMap<Id, Gauge> gauges = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> counters = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> samples = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
     private final Map<String, AtomicBoolean> optIns = new HashMap<>();
+
     private final NamedMetrics named;
     private final TaskFailureCollector taskFailures = new TaskFailureCollector();
     private final List<Runnable> closeTasks = new CopyOnWriteArrayList<>();
@@ -145,7 +149,8 @@ public final class Metrics implements AutoCloseable {
      * {@link #filter} and is cheap to read.
      */
     public synchronized BooleanSupplier optIn(String name) {
-        return optIns.computeIfAbsent(name, _ -> new AtomicBoolean(names.requests(name)))::get;
+        AtomicBoolean requested = optIns.computeIfAbsent(name, _ -> new AtomicBoolean(names.requests(name)));
+        return requested::get;
     }
 
     /** Returns a gauge. The name excludes the prefix and host. */

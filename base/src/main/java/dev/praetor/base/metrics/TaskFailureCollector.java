@@ -1,5 +1,6 @@
 package dev.praetor.base.metrics;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import java.util.Map;
 
@@ -9,6 +10,7 @@ import java.util.Map;
  */
 final class TaskFailureCollector {
 
+    @GuardedBy("this")
     private Map<String, Long> collected = Tasks.failures();
 
     synchronized void collect(Metrics metrics) {

@@ -1,18 +1,20 @@
 package dev.praetor.base.reply;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A reply that continues from another reply's value. State is guarded by this object's lock, which is never held during
- * callbacks.
- */
+/** A reply that continues from another reply's value. Thread-safe. The lock is never held during callbacks. */
 final class MappedReply<T, R> implements Reply<R> {
 
     private final Reply<T> source;
     private final Function<? super T, Reply<R>> function;
+
+    @GuardedBy("this")
     private @Nullable Reply<R> next;
+
+    @GuardedBy("this")
     private boolean cancelled;
 
     MappedReply(Reply<T> source, Function<? super T, Reply<R>> function) {

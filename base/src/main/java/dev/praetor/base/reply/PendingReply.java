@@ -1,17 +1,23 @@
 package dev.praetor.base.reply;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply that is completed later, from any thread. The first outcome wins. State is guarded by this object's lock,
- * which is never held during callbacks.
+ * A reply that is completed later, from any thread. The first outcome wins. The lock is never held during callbacks.
  */
 public final class PendingReply<T> implements Reply<T> {
 
     private final Runnable onCancel;
+
+    @GuardedBy("this")
     private @Nullable Outcome<T> outcome;
+
+    @GuardedBy("this")
     private @Nullable Consumer<Outcome<T>> consumer;
+
+    @GuardedBy("this")
     private boolean cancelled;
 
     /** Creates a reply with no cancellation callback. */

@@ -1,5 +1,6 @@
 package dev.praetor.base.reply;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -11,7 +12,8 @@ import java.util.function.Supplier;
 public final class SerialOperations {
 
     private final Executor executor;
-    /** The running operation, followed by those that wait. Guarded by this. */
+    /** The running operation, followed by those that wait. */
+    @GuardedBy("this")
     private final Queue<Runnable> queue = new ArrayDeque<>();
 
     public SerialOperations(Executor executor) {

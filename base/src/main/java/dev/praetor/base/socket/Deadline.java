@@ -1,5 +1,6 @@
 package dev.praetor.base.socket;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Timers;
 import java.io.Closeable;
 import java.io.IOException;
@@ -8,13 +9,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interrupts blocking socket I/O after a timeout by closing the socket. The working thread creates and closes the
- * deadline, which also closes the guarded socket. State is guarded by this object's lock.
+ * deadline, which also closes the guarded socket.
  */
 public final class Deadline implements AutoCloseable {
 
     private final Timers.@Nullable Timeout timeout;
+
+    @GuardedBy("this")
     private @Nullable Closeable guarded;
+
+    @GuardedBy("this")
     private boolean finished;
+
+    @GuardedBy("this")
     private boolean expired;
 
     /** Starts the timer. */

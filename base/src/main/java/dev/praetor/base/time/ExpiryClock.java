@@ -1,5 +1,6 @@
 package dev.praetor.base.time;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -22,11 +23,14 @@ public final class ExpiryClock {
      * The sum of the steps on probation, in milliseconds. Backward steps are negative, so a correction cancels the step
      * that it undoes.
      */
+    @GuardedBy("this")
     private long stepped;
 
     /** The monotonic time at which the current probation began. */
+    @GuardedBy("this")
     private long steppedNanos;
 
+    @GuardedBy("this")
     private long leadMillis;
 
     public ExpiryClock(Clock clock) {

@@ -1,12 +1,18 @@
 package dev.praetor.base.time;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 
 /** A clock that moves only when told to, for tests and simulation. Thread-safe. */
 public final class ManualClock implements Clock {
 
+    @GuardedBy("this")
     private long wallOriginMillis;
+
+    @GuardedBy("this")
     private long nanos;
+
+    @GuardedBy("this")
     private long suspendedMillis;
 
     /** Starts at the given wall time, with the monotonic time 0. */

@@ -1,5 +1,6 @@
 package dev.praetor.base.time;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -8,15 +9,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Timers driven by a {@link ManualClock}, for tests and simulation. Tasks run on the thread that calls
  * {@link #advance}, ordered by due time and then by scheduling order. While a task runs, the clock shows its due time.
- * State is guarded by this object's lock, which is not held while a task runs.
+ * The lock is not held while a task runs.
  */
 public final class ManualTimers implements Timers {
 
     private record Task(long dueNanos, long sequence, Runnable action) {}
 
     private final ManualClock clock;
+
+    @GuardedBy("this")
     private final PriorityQueue<Task> waiting =
             new PriorityQueue<>(Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::sequence));
+
+    @GuardedBy("this")
     private long sequence;
 
     public ManualTimers(ManualClock clock) {

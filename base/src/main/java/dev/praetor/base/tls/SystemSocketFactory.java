@@ -1,5 +1,6 @@
 package dev.praetor.base.tls;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SystemSocketFactory extends SSLSocketFactory {
 
+    @GuardedBy("this")
     private @Nullable SSLSocketFactory delegate;
 
     public SystemSocketFactory() {}

@@ -1,5 +1,6 @@
 package dev.praetor.gossip.swim;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.gossip.codec.Alive;
 import dev.praetor.gossip.codec.Dead;
 import dev.praetor.gossip.codec.Message;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hands messages from packets to the pool's thread. Pings and their responses come first, in order. Alive messages and
  * then all others follow in LIFO order, because the newest are the most useful under load (wire-gossip.md section 3).
- * Any thread may add. Guarded by this object's lock, which is never held while a message is handled.
+ * Any thread may add. The lock is never held while a message is handled.
  */
 final class Inbox {
 
@@ -30,9 +31,17 @@ final class Inbox {
 
     private final Executor thread;
     private final Consumer<Received> handler;
+
+    @GuardedBy("this")
     private final Deque<Received> direct = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private final Deque<Received> alive = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private final Deque<Received> others = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private boolean scheduled;
 
     /**
@@ -60,6 +69,7 @@ final class Inbox {
         return true;
     }
 
+    @GuardedBy("this")
     private Deque<Received> queue(Message message) {
         return switch (message) {
             case Alive ignored -> alive;

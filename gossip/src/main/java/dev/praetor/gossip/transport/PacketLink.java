@@ -1,5 +1,6 @@
 package dev.praetor.gossip.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One connection that carries packets to a server in another datacenter. Like UDP, it drops packets rather than buffer
- * many. Thread-safe; this object's lock guards the state.
+ * many. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // packets are best effort
 final class PacketLink extends ChannelInboundHandlerAdapter {
@@ -28,8 +29,14 @@ final class PacketLink extends ChannelInboundHandlerAdapter {
     private static final int LIFETIME_SECONDS = 60;
 
     private final Consumer<PacketLink> ended;
+
+    @GuardedBy("this")
     private final List<byte[]> waiting = new ArrayList<>();
+
+    @GuardedBy("this")
     private boolean dialed;
+
+    @GuardedBy("this")
     private @Nullable Channel channel;
 
     /** @param ended called when the link can carry no more packets; may be called more than once */

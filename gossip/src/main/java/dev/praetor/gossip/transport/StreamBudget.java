@@ -1,12 +1,12 @@
 package dev.praetor.gossip.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the number of inbound streams and the bytes they buffer, so that peers cannot exhaust the heap. Thread-safe;
- * guarded by this object's lock.
+ * Limits the number of inbound streams and the bytes they buffer, so that peers cannot exhaust the heap. Thread-safe.
  */
 final class StreamBudget {
 
@@ -14,12 +14,17 @@ final class StreamBudget {
     private static final int MAX_STREAMS = 512;
 
     private final HeapPool memory = HeapPool.of(HeapShare.GOSSIP_STREAMS);
+
+    @GuardedBy("this")
     private int streams;
 
     /** One stream's share of the budget. */
     final class Share {
 
+        @GuardedBy("StreamBudget.this")
         private long held;
+
+        @GuardedBy("StreamBudget.this")
         private boolean ended;
 
         /** Reserves more bytes. Returns false if the budget is exhausted. */

@@ -1,5 +1,6 @@
 package dev.praetor.mesh.ads;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.grpc.Status;
@@ -17,8 +18,12 @@ final class NameBudget {
     /** Enough for about 10,000 upstreams. */
     private static final long MAX_STREAM_BYTES = 16 << 20;
 
+    @GuardedBy("this")
     private final Pool authorized;
+
+    @GuardedBy("this")
     private final Pool pending;
+
     private final HeapPool memory;
 
     /** A stream that holds names. */

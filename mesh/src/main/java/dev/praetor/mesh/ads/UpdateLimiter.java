@@ -1,5 +1,6 @@
 package dev.praetor.mesh.ads;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
@@ -24,9 +25,17 @@ final class UpdateLimiter {
     private final DoubleSupplier perSecond;
     private final Clock clock;
     private final Timers timers;
+
+    @GuardedBy("this")
     private final SequencedSet<Runnable> waiting = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private double permits = 1;
+
+    @GuardedBy("this")
     private long refilledAt;
+
+    @GuardedBy("this")
     private boolean scheduled;
 
     /**
@@ -66,6 +75,7 @@ final class UpdateLimiter {
         return rate <= 0 || !Double.isFinite(rate);
     }
 
+    @GuardedBy("this")
     private boolean take(double rate) {
         long now = clock.nanoTime();
         permits = Math.min(Math.max(1, rate * BURST_SECONDS), permits + (now - refilledAt) / 1e9 * rate);
@@ -77,6 +87,7 @@ final class UpdateLimiter {
         return true;
     }
 
+    @GuardedBy("this")
     private void schedule(double rate) {
         if (!scheduled && !waiting.isEmpty()) {
             scheduled = true;

@@ -1,5 +1,6 @@
 package dev.praetor.mesh.graph;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import java.util.LinkedHashSet;
@@ -20,10 +21,15 @@ public final class GraphMemory {
     private static final long RETRY_SECONDS = 1;
 
     private final HeapPool memory;
+
+    @GuardedBy("this")
     private final Set<Runnable> waiting = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private boolean retryScheduled;
 
     /** Whether other pools have kept a value out since the last retry. */
+    @GuardedBy("this")
     private boolean sharedLimitReached;
 
     public GraphMemory() {

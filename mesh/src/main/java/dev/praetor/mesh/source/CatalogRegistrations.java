@@ -1,5 +1,6 @@
 package dev.praetor.mesh.source;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Timers;
 import dev.praetor.mesh.graph.Watch;
 import dev.praetor.model.catalog.NodeService;
@@ -43,7 +44,11 @@ public record CatalogRegistrations(Registrations local, Watches watches, Timers 
         private final String node;
         private final String proxyId;
         private final Consumer<Optional<Registration>> listener;
+
+        @GuardedBy("this")
         private @Nullable QuerySubscription<?> subscription;
+
+        @GuardedBy("this")
         private boolean stopped;
 
         Subscriber(String node, String proxyId, Consumer<Optional<Registration>> listener) {

@@ -1,5 +1,6 @@
 package dev.praetor.mesh.source;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.envoy.resource.Key;
 import dev.praetor.mesh.graph.Graph;
@@ -19,6 +20,8 @@ public final class Graphs {
     private final Environment agent;
     private final Executor pool;
     private final GraphMemory memory = new GraphMemory();
+
+    @GuardedBy("this")
     private final Map<Audiences, Shared> graphs = new HashMap<>();
 
     private record Audiences(Grant.Audience inputs, Grant.Audience leaves) {}

@@ -1,5 +1,6 @@
 package dev.praetor.mesh.source;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.envoy.input.IntentionRule;
 import java.lang.ref.WeakReference;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.WeakHashMap;
 /** Lets all services share one copy of each intention with a wildcard destination, while it is in use. Thread-safe. */
 final class WildcardRules {
 
+    @GuardedBy("this")
     private final Map<IntentionRule, WeakReference<IntentionRule>> rules = new WeakHashMap<>();
 
     synchronized IntentionRule share(IntentionRule rule) {

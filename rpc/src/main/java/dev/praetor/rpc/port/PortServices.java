@@ -1,5 +1,6 @@
 package dev.praetor.rpc.port;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.PortProtocol;
@@ -15,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class PortServices {
 
     private final CallHandler calls;
+
+    @GuardedBy("this")
     private final Map<PortProtocol, ChannelTakeover> takeovers = new EnumMap<>(PortProtocol.class);
+
     private volatile @Nullable SnapshotRpcHandler snapshots;
 
     /**

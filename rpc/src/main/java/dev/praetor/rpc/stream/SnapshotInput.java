@@ -1,5 +1,6 @@
 package dev.praetor.rpc.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.rpc.SnapshotExchange;
 import dev.praetor.rpc.call.UndecodableException;
 import dev.praetor.rpc.call.ValueScanner;
@@ -17,19 +18,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers inbound data, pausing reads from the connection while the buffer is full. The event loop writes and one
- * thread reads. Guarded by this object's lock.
+ * thread reads.
  */
 final class SnapshotInput extends InputStream {
 
     private final Channel channel;
     private final long timeoutMillis;
     private final Runnable resume;
+
+    @GuardedBy("this")
     private final Deque<byte[]> chunks = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private int at;
+
+    @GuardedBy("this")
     private int buffered;
+
+    @GuardedBy("this")
     private boolean finished;
+
+    @GuardedBy("this")
     private boolean closed;
+
+    @GuardedBy("this")
     private @Nullable String broken;
+
+    @GuardedBy("this")
     private @Nullable String failure;
 
     /**
@@ -144,6 +159,7 @@ final class SnapshotInput extends InputStream {
     }
 
     /** Waits for a chunk. Returns false at the end of input. */
+    @GuardedBy("this")
     private boolean await() throws IOException {
         long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
         while (chunks.isEmpty()) {
@@ -169,6 +185,7 @@ final class SnapshotInput extends InputStream {
         return true;
     }
 
+    @GuardedBy("this")
     private void advance(int count) {
         at += count;
         buffered -= count;
@@ -181,6 +198,7 @@ final class SnapshotInput extends InputStream {
         }
     }
 
+    @GuardedBy("this")
     private void resumeReading() {
         if (!finished && failure == null && !channel.config().isAutoRead()) {
             resume.run();

@@ -1,5 +1,6 @@
 package dev.praetor.rpc.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.go.SocketErrors;
 import dev.praetor.rpc.SnapshotExchange;
 import io.netty.buffer.ByteBuf;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers and sends outbound data, blocking while too much is in flight. One thread writes and the event loop reports
- * completions. Guarded by this object's lock.
+ * completions.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // every write has a listener
 final class SnapshotOutput extends OutputStream {
@@ -25,10 +26,20 @@ final class SnapshotOutput extends OutputStream {
     private final Runnable beforeClose;
     private final Runnable halfClose;
     private final Consumer<String> broken;
+
+    @GuardedBy("this")
     private final byte[] buffer = new byte[BUFFER_SIZE];
+
+    @GuardedBy("this")
     private int size;
+
+    @GuardedBy("this")
     private long inFlight;
+
+    @GuardedBy("this")
     private boolean closed;
+
+    @GuardedBy("this")
     private @Nullable String failure;
 
     /**
@@ -102,6 +113,7 @@ final class SnapshotOutput extends OutputStream {
     }
 
     /** Waits until the data in flight is below the limit. */
+    @GuardedBy("this")
     private void await() throws IOException {
         long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
         while (inFlight >= SnapshotExchange.BUFFER && failure == null) {

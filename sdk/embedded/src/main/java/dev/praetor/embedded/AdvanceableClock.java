@@ -1,5 +1,6 @@
 package dev.praetor.embedded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.OwnedTimers;
@@ -12,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A clock that follows the system clock and can be advanced, together with its timers. Tasks run sequentially on a
- * dedicated thread, ordered by due time. Thread-safe: this object's lock guards the state and is not held while a task
- * runs.
+ * dedicated thread, ordered by due time. Thread-safe. The lock is not held while a task runs.
  */
 final class AdvanceableClock implements Clock, OwnedTimers {
 
@@ -21,15 +21,23 @@ final class AdvanceableClock implements Clock, OwnedTimers {
 
     private record Task(long due, long sequence, Runnable action) {}
 
+    @GuardedBy("this")
     private final TreeSet<Task> tasks =
             new TreeSet<>(Comparator.comparingLong(Task::due).thenComparingLong(Task::sequence));
+
     private final long origin = System.nanoTime();
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("timers").factory());
     private volatile long offsetNanos;
     private volatile long wallOffsetNanos;
+
+    @GuardedBy("this")
     private long sequence;
+
+    @GuardedBy("this")
     private boolean taskRunning;
+
+    @GuardedBy("this")
     private boolean closed;
 
     AdvanceableClock() {

@@ -1,5 +1,6 @@
 package dev.praetor.embedded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
@@ -14,12 +15,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory LAN pool in which members detect failures instantly. State is guarded by {@code this}. The lock is held
- * while listeners are notified, so that all see events in the same order. Reading the member list takes no lock.
+ * An in-memory LAN pool in which members detect failures instantly. Thread-safe. The lock is held while listeners are
+ * notified, so that all see events in the same order. Reading the member list takes no lock.
  */
 final class MemoryGossip {
 
+    @GuardedBy("this")
     private final Map<String, MemoryPool> pools = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private final Set<String> partitioned = new HashSet<>();
 
     /** Adds a new or returning member. */
@@ -51,6 +55,7 @@ final class MemoryGossip {
         }
     }
 
+    @GuardedBy("this")
     private void updateView(MemoryPool viewer) {
         Map<String, Member> before = new LinkedHashMap<>();
         viewer.members().forEach(member -> before.put(member.name(), member));

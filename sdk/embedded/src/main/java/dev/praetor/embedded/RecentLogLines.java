@@ -1,5 +1,6 @@
 package dev.praetor.embedded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.log.LogSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -10,6 +11,7 @@ final class RecentLogLines implements LogSink {
 
     private static final int MAX_LINES = 500;
 
+    @GuardedBy("this")
     private final Deque<String> lines = new ArrayDeque<>();
 
     @Override

@@ -1,5 +1,6 @@
 package dev.praetor.embedded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
@@ -11,6 +12,8 @@ import java.time.Duration;
 final class SharedTimers implements OwnedTimers {
 
     private final Timers timers;
+
+    @GuardedBy("this")
     private boolean closed;
 
     SharedTimers(Timers timers) {

@@ -1,16 +1,15 @@
 package dev.praetor.embedded;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Counts the unfinished tasks of several executors, so that a test can wait until they are idle. State is guarded by
- * {@code this}.
- */
+/** Counts the unfinished tasks of several executors, so that a test can wait until they are idle. Thread-safe. */
 final class TaskTracker {
 
+    @GuardedBy("this")
     private int tasks;
 
     /** Wraps an executor so that its tasks are counted. Shutting down the wrapper shuts down the executor. */

@@ -1,5 +1,6 @@
 package dev.praetor.server.auth;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class CacheBudget {
 
     private final HeapPool memory;
+
+    @GuardedBy("this")
     private final List<Map<?, ?>> caches = new ArrayList<>();
 
     /** A cache that counts against the budget. Reads take no lock. */

@@ -1,5 +1,6 @@
 package dev.praetor.server.backup;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Saves snapshots at an interval. Each destination has its own timer and thread, so one that hangs or fails does not
- * delay another. State is guarded by this object's lock.
+ * delay another. Thread-safe.
  */
 public final class BackupSchedule {
 
@@ -29,7 +30,11 @@ public final class BackupSchedule {
     private final Clock clock;
     private final Timers timers;
     private final Runnable attempted;
+
+    @GuardedBy("this")
     private final List<Job> jobs = new ArrayList<>();
+
+    @GuardedBy("this")
     private boolean stopped;
 
     /**
@@ -102,6 +107,7 @@ public final class BackupSchedule {
         return delay.compareTo(plan.interval()) < 0 ? delay : plan.interval();
     }
 
+    @GuardedBy("this")
     private void schedule(Job job, Duration delay) {
         job.cancel = timers.schedule(delay, () -> launch(job))::cancel;
     }

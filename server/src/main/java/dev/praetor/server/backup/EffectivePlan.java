@@ -1,5 +1,6 @@
 package dev.praetor.server.backup;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.protocol.snapshot.BackupConfig;
@@ -23,10 +24,14 @@ final class EffectivePlan {
     private final AtomicBoolean inspecting = new AtomicBoolean();
     private volatile String directoryProblem = "";
 
+    @GuardedBy("this")
     private BackupConfig config;
+
+    @GuardedBy("this")
     private String settings = "";
 
     /** Null until the settings are parsed, which the apply thread leaves to the first reader. */
+    @GuardedBy("this")
     private @Nullable BackupPlan plan;
 
     EffectivePlan(@Nullable Path dataDirectory, BackupConfig config) {
@@ -52,6 +57,7 @@ final class EffectivePlan {
         return plan;
     }
 
+    @GuardedBy("this")
     private BackupPlan parse(String json) {
         try {
             return config.parser().apply(json);
@@ -66,6 +72,7 @@ final class EffectivePlan {
         return new BackupReadiness(!config.settings().isEmpty(), config.disabled(), scheduled, problem(scheduled));
     }
 
+    @GuardedBy("this")
     private String problem(boolean scheduled) {
         if (scheduled) {
             return directoryProblem;

@@ -1,5 +1,6 @@
 package dev.praetor.server.ca;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
@@ -31,7 +32,8 @@ final class CaLog {
     private final Consensus consensus;
     private final long term;
 
-    /** The callers that wait for the next index; null unless an entry is in flight. Guarded by this. */
+    /** The callers that wait for the next index; null unless an entry is in flight. */
+    @GuardedBy("this")
     private @Nullable List<PendingReply<Long>> waiting;
 
     CaLog(Consensus consensus, long term) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.ca;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.Validity;
@@ -53,14 +54,28 @@ final class CaManager {
     private final SignLimiter limiter;
     private volatile @Nullable Authority authority;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final List<PendingReply<Authority>> waiters = new ArrayList<>();
+
+    @GuardedBy("this")
     private boolean closed;
+
+    @GuardedBy("this")
     private Duration retryDelay = MIN_RETRY;
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout timer;
+
+    @GuardedBy("this")
     private @Nullable Reply<IndexedCARoots> primaryWatch;
+
+    @GuardedBy("this")
     private @Nullable Throwable lastFailure;
+
+    @GuardedBy("this")
     private long lastFailureNanos;
+
+    @GuardedBy("this")
     private Instant checkedAt = Instant.EPOCH;
 
     CaManager(CaTools tools, long term) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.ca;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -23,10 +24,16 @@ final class SignLimiter {
     private final Clock clock;
     private final Timers timers;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final Set<PendingReply<Boolean>> queue = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private double rate;
+
+    @GuardedBy("this")
     private long nextTurnNanos;
+
+    @GuardedBy("this")
     private int running;
 
     SignLimiter(Clock clock, Timers timers) {

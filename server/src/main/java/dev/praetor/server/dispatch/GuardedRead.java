@@ -1,5 +1,6 @@
 package dev.praetor.server.dispatch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A blocking query that tracks its token's permissions. If they change, the query runs again with the new permissions
- * and returns immediately, so a response never relies on revoked access. This object's lock guards its state and is not
- * held during callbacks.
+ * and returns immediately, so a response never relies on revoked access. Thread-safe. The lock is not held during
+ * callbacks.
  */
 final class GuardedRead<Q, R> implements Guarded {
 
@@ -22,9 +23,13 @@ final class GuardedRead<Q, R> implements Guarded {
     private final PendingReply<RpcResponse<R>> result = new PendingReply<>(this::abandon);
 
     /** The permissions of the current attempt; {@code null} before the first attempt and after the last. */
+    @GuardedBy("this")
     private @Nullable Permissions permissions;
 
+    @GuardedBy("this")
     private @Nullable Reply<RpcResponse<R>> running;
+
+    @GuardedBy("this")
     private boolean abandoned;
 
     GuardedRead(GuardedCalls calls, ServiceMethod<Q, R> service, Q request, String token) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.dispatch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
@@ -24,7 +25,7 @@ import java.util.concurrent.Executor;
  * however many streams use it, and the primary datacenter is queried only when the cached token is older than
  * {@code acl.token_ttl}.
  *
- * <p>Thread-safe. This object's lock guards the streams and is not held during callbacks.
+ * <p>Thread-safe. The lock is not held during callbacks.
  */
 public final class StreamTokens {
 
@@ -33,8 +34,13 @@ public final class StreamTokens {
     private final TokenResolver tokens;
     private final Timers timers;
     private final Executor executor;
+
+    @GuardedBy("this")
     private final Map<String, Set<HeldPermissions>> streams = new HashMap<>();
+
     private final Set<String> resolving = ConcurrentHashMap.newKeySet();
+
+    @GuardedBy("this")
     private boolean scheduled;
 
     /**

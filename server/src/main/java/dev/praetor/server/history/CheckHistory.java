@@ -1,5 +1,6 @@
 package dev.praetor.server.history;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks when checks stopped passing, as observed by this server. A time is exact only if the server was online when
  * the change was committed. For changes made while it was offline, or older than its history, the time is an upper
- * bound. Thread-safe; guarded by its own lock.
+ * bound. Thread-safe.
  */
 public final class CheckHistory implements AutoCloseable {
 
@@ -37,14 +38,23 @@ public final class CheckHistory implements AutoCloseable {
     private final StatusIndexes statuses;
 
     /** When this server was last online, in epoch milliseconds. It is online while it knows a leader. */
+    @GuardedBy("this")
     private long lastOnline;
 
     /** When the server came back from a long outage, or 0 if it has since caught up. */
+    @GuardedBy("this")
     private long recoveredAt;
 
+    @GuardedBy("this")
     private boolean online;
+
+    @GuardedBy("this")
     private boolean proposedLocally;
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout save;
+
+    @GuardedBy("this")
     private boolean closed;
 
     /**
@@ -101,6 +111,7 @@ public final class CheckHistory implements AutoCloseable {
         statuses.replaced(state);
     }
 
+    @GuardedBy("this")
     private void recordIndex(@Unsigned long index, boolean exact) {
         times.reached(index, clock.wallMillis(), exact);
         if (save == null && !closed) {
@@ -108,6 +119,7 @@ public final class CheckHistory implements AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private boolean isUpToDate() {
         if (!online) {
             return false;

@@ -1,5 +1,6 @@
 package dev.praetor.server.journal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.StepDetector;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * in memory, with the newest records that are still readable; {@link Maintenance} later moves it back to disk and has the
  * lost records copied from a peer.
  *
- * <p>Thread-safe. This object's lock guards the writer and is not held during callbacks.
+ * <p>Thread-safe. The lock is not held during callbacks.
  */
 public final class Journal implements CommitListener {
 
@@ -45,12 +46,15 @@ public final class Journal implements CommitListener {
     private final Exclusions exclusions;
     private final Followers followers = new Followers();
 
+    @GuardedBy("this")
     private JournalWriter writer;
 
     /** The prefixes that were last passed to the manifest. */
+    @GuardedBy("this")
     private @Nullable List<String> excluded;
 
     /** A store on disk that has failed and must be closed. */
+    @GuardedBy("this")
     private @Nullable SegmentStore abandoned;
 
     private volatile StateSnapshot state = StateModules.SCHEMA.emptyState();
@@ -63,11 +67,13 @@ public final class Journal implements CommitListener {
     private volatile BooleanSupplier alone = () -> true;
 
     /** Counts erasures and gaps. {@link JournalCopier} discards a page that it requested in an earlier epoch. */
+    @GuardedBy("this")
     private long epoch;
 
     /** When the journal was last complete, lost records or received some. */
     private volatile long progressNanos;
 
+    @GuardedBy("this")
     private boolean closed;
 
     /** Opens the journal, in memory if the directory is null. Never fails. */
@@ -86,6 +92,7 @@ public final class Journal implements CommitListener {
         latestMillis = writer.manifest.millis;
     }
 
+    @GuardedBy("this")
     private JournalWriter open() {
         JournalDirectory disk = directory;
         if (disk != null) {
@@ -114,6 +121,7 @@ public final class Journal implements CommitListener {
     }
 
     @Override
+    @SuppressWarnings("GuardedBy") // advance runs the lambda under the lock.
     public void committed(StateSnapshot snapshot, ChangeSet changes) {
         advance(snapshot, () -> {
             @Unsigned long previous = state.index();
@@ -130,6 +138,7 @@ public final class Journal implements CommitListener {
     }
 
     @Override
+    @SuppressWarnings("GuardedBy") // advance runs the lambda under the lock.
     public void restored(StateSnapshot snapshot, Command command) {
         advance(snapshot, () -> {
             exclusions.follow(snapshot);
@@ -141,6 +150,7 @@ public final class Journal implements CommitListener {
 
     /** At startup, Raft loads its last snapshot, which is usually older than the journal, and replays the rest. */
     @Override
+    @SuppressWarnings("GuardedBy") // advance runs the lambda under the lock.
     public void replaced(StateSnapshot snapshot) {
         advance(snapshot, () -> {
             exclusions.follow(snapshot);
@@ -155,6 +165,7 @@ public final class Journal implements CommitListener {
      * Whether a command must be recorded, because it is not a replay. An old index with a new time means that the
      * journal belongs to another Raft log, for example because the log was deleted or restored from a backup.
      */
+    @GuardedBy("this")
     private boolean isNew(@Unsigned long index, Command command, @Unsigned long previous) {
         if (index > writer.manifest.head) {
             return true;
@@ -177,12 +188,14 @@ public final class Journal implements CommitListener {
     }
 
     /** Skips a replay, whose outdated prefixes would erase records that were written after their exclusion ended. */
+    @GuardedBy("this")
     private void excludeUnlessReplaying(@Unsigned long index) {
         if (index >= writer.manifest.head) {
             exclude();
         }
     }
 
+    @GuardedBy("this")
     private void exclude() {
         List<String> prefixes = exclusions.current();
         if (!prefixes.equals(excluded)) {
@@ -191,6 +204,7 @@ public final class Journal implements CommitListener {
         }
     }
 
+    @GuardedBy("this")
     private void restart(@Unsigned long index) {
         epoch++;
         noteProgress();
@@ -221,6 +235,7 @@ public final class Journal implements CommitListener {
     /**
      * Records steps of the local clock. The commands' times miss a step that is shorter than the pause between them.
      */
+    @GuardedBy("this")
     private void observeClock() {
         long step = clockSteps.poll();
         if (step != 0) {
@@ -230,6 +245,7 @@ public final class Journal implements CommitListener {
         }
     }
 
+    @GuardedBy("this")
     private void record(@Unsigned long index, Runnable recording) {
         try {
             recording.run();
@@ -242,6 +258,7 @@ public final class Journal implements CommitListener {
     }
 
     /** Continues in memory. Returns whether the newest records were kept; otherwise there is a gap up to the index. */
+    @GuardedBy("this")
     private boolean fallBack(@Unsigned long index, Throwable failure) {
         epoch++;
         if (!(writer.store instanceof MemoryStore)) {
@@ -262,6 +279,7 @@ public final class Journal implements CommitListener {
         return false;
     }
 
+    @GuardedBy("this")
     private boolean salvage() {
         JournalWriter inMemory = newWriter(new MemoryStore(), writer.manifest.copy());
         try {
@@ -425,6 +443,7 @@ public final class Journal implements CommitListener {
     }
 
     /** Drops old records to free some bytes on the disk. */
+    @SuppressWarnings("GuardedBy") // update runs the lambda under the lock.
     void shed(long bytes) {
         update(current -> {
             current.lowDisk = true;

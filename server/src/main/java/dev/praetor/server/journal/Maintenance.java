@@ -1,5 +1,6 @@
 package dev.praetor.server.journal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
@@ -30,7 +31,10 @@ final class Maintenance {
     private final @Nullable JournalDirectory directory;
     private final ExpiryClock clock;
 
+    @GuardedBy("this")
     private boolean verified;
+
+    @GuardedBy("this")
     private boolean stopped;
 
     Maintenance(Journal journal, HistorySettings settings, @Nullable JournalDirectory directory, ExpiryClock clock) {
@@ -107,6 +111,7 @@ final class Maintenance {
         }
     }
 
+    @GuardedBy("this")
     private void expire() {
         long cutoff = clock.confirmedNow(settings.maxAge()).toEpochMilli()
                 - settings.maxAge().toMillis();

@@ -1,5 +1,6 @@
 package dev.praetor.server.journal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.HistoryRecordCodec;
 import java.util.ArrayDeque;
@@ -14,15 +15,18 @@ import org.jspecify.annotations.Nullable;
  * Keeps segments on the heap. A journal in memory is small, so it has no index and lookups scan it.
  *
  * <p>Records live long enough to reach the old generation, where each dropped one would be garbage that grows the
- * process. They are therefore encoded, and new segments reuse the arrays of dropped ones. This object's lock guards the
- * segments and is not held during callbacks.
+ * process. They are therefore encoded, and new segments reuse the arrays of dropped ones. Thread-safe. The lock is not
+ * held during callbacks.
  */
 final class MemoryStore implements SegmentStore {
 
     private static final int MAX_SPARES = 2;
     private static final int MAX_SPARE_BYTES = 2 << 20;
 
+    @GuardedBy("this")
     private final Map<Integer, PackedRecords> segments = new HashMap<>();
+
+    @GuardedBy("this")
     private final Deque<PackedRecords> spares = new ArrayDeque<>();
 
     @Override

@@ -1,5 +1,6 @@
 package dev.praetor.server.members;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.PoolListener;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * role until the last foreign server has left. This does not work in the WAN pool, where Consul ignores updates from
  * non-servers and would keep showing the old entry, so there the server leaves and rejoins later.
  *
- * <p>Each pool calls this from its own thread; this object's lock guards the state.
+ * <p>Thread-safe, because each pool calls this from its own thread.
  */
 public final class Advertisement implements PoolListener {
 
@@ -47,9 +48,17 @@ public final class Advertisement implements PoolListener {
     private final String datacenter;
     private final PoolControl pools;
     private final boolean besideConsul;
+
+    @GuardedBy("this")
     private Map<String, String> tags;
+
+    @GuardedBy("this")
     private boolean advertised;
+
+    @GuardedBy("this")
     private boolean joinAttempted;
+
+    @GuardedBy("this")
     private boolean noForeignServers = true;
 
     /**
@@ -121,6 +130,7 @@ public final class Advertisement implements PoolListener {
         }
     }
 
+    @GuardedBy("this")
     private void refresh() {
         List<ServerMember> foreign = besideConsul ? List.of() : ForeignServers.among(pools.members(), datacenter);
         boolean hadNoForeignServers = noForeignServers;
@@ -145,6 +155,7 @@ public final class Advertisement implements PoolListener {
         }
     }
 
+    @GuardedBy("this")
     private void advertise(boolean enabled) {
         if (enabled != advertised) {
             advertised = enabled;

@@ -1,5 +1,6 @@
 package dev.praetor.server.members;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
@@ -29,6 +30,8 @@ public final class RecoveryWitness implements PoolListener {
 
     private final Pool lan;
     private final Map<String, String> tags;
+
+    @GuardedBy("this")
     private String advertised = "";
 
     /** @param tags the client's tags without a cluster ID */

@@ -1,5 +1,6 @@
 package dev.praetor.server.members;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.ServerClient;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Selects the server that a client agent sends RPCs to (wire-rpc.md 4.1). It uses one server until an RPC fails, then
  * moves to the next. The order is random to spread clients across servers, and {@link #prefer} changes it periodically.
- * Thread-safe; this object's lock guards the state.
+ * Thread-safe.
  */
 public final class ServerSelector implements ServerClient.Destination, ServerRebalancer.Servers {
 
@@ -29,6 +30,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
     private final Runnable onFailure;
 
     /** Node IDs, with the current server first. Updated on every access. */
+    @GuardedBy("this")
     private final List<String> order = new ArrayList<>();
 
     /**
@@ -57,6 +59,7 @@ public final class ServerSelector implements ServerClient.Destination, ServerReb
     }
 
     /** Returns the live servers and updates the order to match them. */
+    @GuardedBy("this")
     private Map<String, ServerAddress> ordered() {
         Map<String, ServerAddress> alive = alive();
         order.retainAll(alive.keySet());

@@ -1,5 +1,6 @@
 package dev.praetor.server.members;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.task.Tasks;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * wire-gossip.md section 10). Checks for missing servers every minute and whenever a server joins the LAN pool. Skips
  * non-Praetor servers.
  *
- * <p>State is guarded by this object's lock, which is not held while calling other code.
+ * <p>Thread-safe. The lock is not held while calling other code.
  */
 public final class WanFloodJoiner implements PoolListener, AutoCloseable {
 
@@ -40,7 +41,11 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
     private final PoolHub lanEvents;
     private final Pool wan;
     private final Timers timers;
+
+    @GuardedBy("this")
     private boolean closed;
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout next;
 
     public WanFloodJoiner(String datacenter, Pool lan, PoolHub lanEvents, Pool wan, Timers timers) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.peering;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
@@ -56,7 +57,7 @@ public final class PeeringLeader implements LeaderTask {
     /** Written under this object's lock. */
     private volatile @Nullable PeerStreams streams;
 
-    /** Guarded by this. */
+    @GuardedBy("this")
     private long streamsTerm;
 
     /** Confined to the executor, like the timer. Zero unless this task is started. */

@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -16,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds reads until this server has applied an index, so that a client sees its own write on any server. Thread-safe;
- * this object's lock guards the waiters and is not held while they are completed.
+ * Holds reads until this server has applied an index, so that a client sees its own write on any server. Thread-safe.
+ * The lock is not held while waiters are completed.
  */
 public final class AppliedIndex {
 
@@ -29,7 +30,11 @@ public final class AppliedIndex {
     private final LongSupplier current;
     private final Timers timers;
     private final Executor executor;
+
+    @GuardedBy("this")
     private final NavigableSet<Wait> waits = new TreeSet<>();
+
+    @GuardedBy("this")
     private long sequence;
 
     /** Creates an instance that reads the index of the published state from {@code current}. */
@@ -64,7 +69,8 @@ public final class AppliedIndex {
     /** Called on the apply thread after a state is published. */
     public synchronized void advance(@Unsigned long index) {
         while (!waits.isEmpty() && Long.compareUnsigned(waits.first().index, index) <= 0) {
-            executor.execute(waits.removeFirst()::finish);
+            Wait reached = waits.removeFirst();
+            executor.execute(reached::finish);
         }
     }
 

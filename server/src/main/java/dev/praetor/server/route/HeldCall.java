@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An RPC that needs a leader. It is waiting (for an election or a retry), running or finished. At the deadline a
  * waiting call fails immediately. A running call continues, because it may already have had an effect, but is not
- * retried. This object's lock guards the state and is not held while calling other code.
+ * retried. Thread-safe. The lock is not held while calling other code.
  */
 final class HeldCall<T> {
 
@@ -28,12 +29,26 @@ final class HeldCall<T> {
     private final boolean stale;
     private final Supplier<Reply<T>> call;
     private final PendingReply<T> result = new PendingReply<>(this::abandon);
+
+    @GuardedBy("this")
     private Phase phase = Phase.WAITING;
+
+    @GuardedBy("this")
     private boolean deadlinePassed;
+
+    @GuardedBy("this")
     private @Nullable RpcException reason;
+
+    @GuardedBy("this")
     private int attempts;
+
+    @GuardedBy("this")
     private @Nullable Reply<T> running;
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout deadline;
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout retryTimer;
 
     HeldCall(LeaderHold hold, boolean stale, Supplier<Reply<T>> call) {
@@ -92,7 +107,9 @@ final class HeldCall<T> {
         }
         armDeadline();
         boolean expired;
+        int failures;
         synchronized (this) {
+            failures = attempts;
             reason = retryError;
             running = null;
             expired = deadlinePassed || hold.isClosed();
@@ -104,7 +121,7 @@ final class HeldCall<T> {
             fail();
             return;
         }
-        Timers.Timeout next = hold.afterBackoff(attempts, this::attempt);
+        Timers.Timeout next = hold.afterBackoff(failures, this::attempt);
         boolean finished;
         synchronized (this) {
             retryTimer = next;

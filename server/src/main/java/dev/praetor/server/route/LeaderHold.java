@@ -1,5 +1,6 @@
 package dev.praetor.server.route;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
@@ -23,7 +24,7 @@ import java.util.random.RandomGenerator;
  * rejected by a former leader is retried with jittered backoff, so that retries do not all arrive at once. No thread
  * blocks.
  *
- * <p>This object's lock guards the state and is not held while calling other code.
+ * <p>Thread-safe. The lock is not held while calling other code.
  */
 public final class LeaderHold {
 
@@ -34,7 +35,10 @@ public final class LeaderHold {
     private final Timers timers;
     private final Executor executor;
     private final RandomGenerator random;
+
+    @GuardedBy("this")
     private final Set<HeldCall<?>> parked = new HashSet<>();
+
     private final boolean forwards;
     private final BooleanSupplier caughtUp;
     private volatile boolean leading;

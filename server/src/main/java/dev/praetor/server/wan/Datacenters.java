@@ -1,5 +1,6 @@
 package dev.praetor.server.wan;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
@@ -15,11 +16,13 @@ import java.util.TreeMap;
 
 /**
  * The servers of other datacenters according to the WAN pool. A datacenter is known until its last server leaves.
- * Thread-safe; this object's lock guards the state.
+ * Thread-safe.
  */
 public final class Datacenters implements PoolListener {
 
     private final String datacenter;
+
+    @GuardedBy("this")
     private final TreeMap<String, ServerRing> others = new TreeMap<>();
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapLedger;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
@@ -9,12 +10,16 @@ import java.util.List;
 
 /**
  * Bounds the total size of all encoded results. Eviction is second-chance FIFO, so that reads need no lock here.
- * Guarded by its own lock.
+ * Thread-safe.
  */
 final class EncodingCache {
 
     private final HeapPool memory;
+
+    @GuardedBy("this")
     private final ArrayDeque<SharedEncodings.Encoded> queue = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private int outdatedCount;
 
     EncodingCache(long capacity, HeapLedger heap) {

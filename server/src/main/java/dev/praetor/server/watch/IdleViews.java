@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapLedger;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded cache of views that have no waiters but are kept for non-blocking reads. Eviction is second-chance FIFO.
- * Views of long queries are not cached, because they use memory and are rarely repeated. Guarded by its own lock, which
- * is not held while releasing views.
+ * Views of long queries are not cached, because they use memory and are rarely repeated. Thread-safe. The lock is not
+ * held while releasing views.
  */
 final class IdleViews {
 
@@ -22,6 +23,8 @@ final class IdleViews {
     private final HeapPool memory;
 
     private final int capacity;
+
+    @GuardedBy("this")
     private final ArrayDeque<View<?, ?>> queue = new ArrayDeque<>();
 
     IdleViews(int capacity, HeapLedger heap) {

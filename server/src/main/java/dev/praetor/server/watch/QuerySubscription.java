@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -10,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Feeds a subscriber by repeating a blocking query after each change. Each read is a separate task on the engine's
- * executor and starts after the previous one ends, so {@link #lastIndex} is never accessed concurrently. This object's
- * lock guards the other state.
+ * executor and starts after the previous one ends, so {@link #lastIndex} is never accessed concurrently.
  */
 public final class QuerySubscription<T> implements AutoCloseable {
 
@@ -20,7 +20,11 @@ public final class QuerySubscription<T> implements AutoCloseable {
     private final QuerySubscriber<T> subscriber;
     private final @Unsigned long initialReplacedAt;
     private @Unsigned long lastIndex;
+
+    @GuardedBy("this")
     private @Nullable Reply<RpcResponse<Indexed<T>>> pending;
+
+    @GuardedBy("this")
     private boolean closed;
 
     QuerySubscription(Watches engine, Read<T, T, Indexed<T>> read, QuerySubscriber<T> subscriber) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.protocol.Encodings;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,13 +8,17 @@ import java.util.function.Supplier;
 
 /**
  * The encodings of one result. An encoding requested concurrently is computed once; the other callers wait, which takes
- * no longer than encoding it themselves. Guarded by this object's lock, under which encoders run. The cache's lock is
- * acquired inside it, never the other way around.
+ * no longer than encoding it themselves. Encoders run under this object's lock. The cache's lock is acquired inside it,
+ * never the other way around.
  */
 final class SharedEncodings implements Encodings {
 
     private final EncodingCache cache;
+
+    @GuardedBy("this")
     private final List<Encoded> entries = new ArrayList<>(1);
+
+    @GuardedBy("this")
     private boolean released;
 
     SharedEncodings(EncodingCache cache) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
@@ -68,12 +69,14 @@ final class Subscription<T> {
     /** The latest snapshot when the interest last changed. Marks up to this index may have been missed. */
     private volatile @Unsigned long interestChangedAt;
 
-    /** The registered interest, or null while unregistered. Guarded by this object's lock. */
+    /** The registered interest, or null while unregistered. */
+    @GuardedBy("this")
     private @Nullable Interest interest;
 
     /** The number of parked waiters. Written under this object's lock; the apply thread reads it without the lock. */
     private volatile int waiting;
 
+    @GuardedBy("this")
     private boolean closed;
 
     Subscription(Watches engine, Query<T> query, InterestIndex<Subscription<?>> interests) {
@@ -207,6 +210,7 @@ final class Subscription<T> {
                 && Long.compareUnsigned(existing.result().index(), query.sharedIndex(snapshot)) >= 0;
     }
 
+    @GuardedBy("evaluationLock")
     private Evaluation<T> evaluate(StateSnapshot snapshot, @Nullable Evaluation<T> existing) {
         Indexed<T> found = query.run(snapshot);
         engine.countEvaluation();

@@ -1,5 +1,6 @@
 package dev.praetor.agent.aws;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.aws.CredentialSources.Source;
 import dev.praetor.base.text.Excerpt;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /**
  * Provides the credentials of the source that {@link CredentialSources} selects, or fails with that source's error.
- * Selects on first use, and again when the shared files change. Thread-safe; this object's lock guards its state.
+ * Selects on first use, and again when the shared files change. Thread-safe.
  */
 final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoCloseable {
 
@@ -25,7 +26,11 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
 
     private final Sts sts;
     private final String remedy;
+
+    @GuardedBy("this")
     private @Nullable ProfileFile files;
+
+    @GuardedBy("this")
     private @Nullable Source source;
 
     /** @param remedy ends the error if nothing is configured and the machine has no role */

@@ -1,5 +1,6 @@
 package dev.praetor.agent.backup;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.aws.AwsSdk;
 import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
@@ -20,6 +21,8 @@ public final class S3Destination implements Destination {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final S3Settings settings;
+
+    @GuardedBy("this")
     private @Nullable S3Bucket bucket;
 
     public S3Destination(S3Settings settings) {

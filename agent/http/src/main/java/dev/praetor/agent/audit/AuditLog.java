@@ -1,5 +1,6 @@
 package dev.praetor.agent.audit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.AuditConfig;
 import dev.praetor.agent.config.Settings;
@@ -161,8 +162,14 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
     private final class Events {
 
         private final long startMillis;
+
+        @GuardedBy("this")
         private AuditFormat.@Nullable Subject subject;
+
+        @GuardedBy("this")
         private int status;
+
+        @GuardedBy("this")
         private long endMillis;
 
         Events(long startMillis) {

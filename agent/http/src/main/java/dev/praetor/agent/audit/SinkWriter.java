@@ -1,5 +1,6 @@
 package dev.praetor.agent.audit;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.task.Tasks;
 import java.io.IOException;
@@ -32,10 +33,17 @@ final class SinkWriter implements AutoCloseable {
     private final LongConsumer dropped;
     private final Thread thread;
 
-    // Guarded by this object's lock. The byte count includes the lines that are being written.
+    @GuardedBy("this")
     private List<byte[]> queue = new ArrayList<>();
+
+    /** Includes the lines that are being written. */
+    @GuardedBy("this")
     private long queuedBytes;
+
+    @GuardedBy("this")
     private long overflowed;
+
+    @GuardedBy("this")
     private boolean closed;
 
     // Confined to the thread.

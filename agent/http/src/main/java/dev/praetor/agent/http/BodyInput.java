@@ -1,5 +1,6 @@
 package dev.praetor.agent.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request body that is still arriving. The event loop adds chunks and stops reading the socket when too many are
- * buffered. One other thread reads them, blocking until more arrive. State is guarded by this object's lock.
+ * buffered. One other thread reads them, blocking until more arrive.
  */
 final class BodyInput extends InputStream {
 
@@ -15,11 +16,23 @@ final class BodyInput extends InputStream {
     private static final int MAX_BUFFERED_BYTES = 1 << 20;
 
     private final Runnable resume;
+
+    @GuardedBy("this")
     private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private int position;
+
+    @GuardedBy("this")
     private int bufferedBytes;
+
+    @GuardedBy("this")
     private boolean ended;
+
+    @GuardedBy("this")
     private boolean paused;
+
+    @GuardedBy("this")
     private @Nullable String failure;
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.agent.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
@@ -68,7 +69,11 @@ final class BodyMemory {
     final class Reservation implements LongConsumer {
 
         private final InetSocketAddress client;
+
+        @GuardedBy("this")
         private long reserved;
+
+        @GuardedBy("this")
         private boolean released;
 
         private Reservation(InetSocketAddress client) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.http;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
@@ -42,7 +43,11 @@ final class GuardedStream implements Streaming {
     private final class Checks {
 
         private final Output output;
+
+        @GuardedBy("this")
         private Timers.@Nullable Timeout next;
+
+        @GuardedBy("this")
         private boolean stopped;
 
         private Checks(Output output) {

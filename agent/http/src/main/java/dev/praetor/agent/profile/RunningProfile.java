@@ -1,5 +1,6 @@
 package dev.praetor.agent.profile;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A timed profile. Starts a recording, waits on a timer and builds the result, or stops early if the client
- * disconnects. If both happen at once, the first caller of {@link #claim} stops the recording. State is guarded by this
- * object's lock, which is held while starting the recording but not while building the result.
+ * disconnects. If both happen at once, the first caller of {@link #claim} stops the recording. The lock is held while
+ * starting the recording but not while building the result.
  */
 final class RunningProfile {
 
@@ -26,8 +27,14 @@ final class RunningProfile {
     private final Result result;
     private final Runnable onDone;
     private final PendingReply<Response> reply = new PendingReply<>(this::cancel);
+
+    @GuardedBy("this")
     private @Nullable FlightRecording recording;
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout timeout;
+
+    @GuardedBy("this")
     private boolean claimed;
 
     private RunningProfile(

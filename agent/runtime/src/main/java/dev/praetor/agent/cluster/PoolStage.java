@@ -1,5 +1,6 @@
 package dev.praetor.agent.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.Pool;
 import dev.praetor.server.members.Advertisement;
@@ -8,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The pools in which a server advertises itself, which open after its tags are known. Guarded by this object's lock.
- */
+/** The pools in which a server advertises itself, which open after its tags are known. Thread-safe. */
 final class PoolStage implements Advertisement.PoolControl {
 
+    @GuardedBy("this")
     private @Nullable Pool lan;
+
+    @GuardedBy("this")
     private @Nullable Pool wan;
+
+    @GuardedBy("this")
     private boolean present = true;
 
     /** Sets the LAN pool. */

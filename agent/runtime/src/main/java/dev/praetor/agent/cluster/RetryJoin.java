@@ -1,5 +1,6 @@
 package dev.praetor.agent.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -40,7 +41,11 @@ public final class RetryJoin {
     private final Consumer<String> exhausted;
     private final AtomicBoolean wasAttempted = new AtomicBoolean();
     private final AtomicReference<@Nullable Runnable> onJoined = new AtomicReference<>();
+
+    @GuardedBy("this")
     private int failures;
+
+    @GuardedBy("this")
     private boolean stopped;
 
     /**

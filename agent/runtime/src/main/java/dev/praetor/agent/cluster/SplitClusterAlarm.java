@@ -1,5 +1,6 @@
 package dev.praetor.agent.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Timers;
 import dev.praetor.gossip.Member;
@@ -31,8 +32,14 @@ final class SplitClusterAlarm implements PoolListener {
     private final Supplier<List<Member>> members;
     private final Timers timers;
     private final Consumer<String> report;
+
+    @GuardedBy("this")
     private List<RaftCluster> conflicting = List.of();
+
+    @GuardedBy("this")
     private boolean everRaised;
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout repeat;
 
     /** Creates an alarm that passes the server names, grouped by cluster, to {@code report}. */

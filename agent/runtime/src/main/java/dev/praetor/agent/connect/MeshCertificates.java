@@ -1,5 +1,6 @@
 package dev.praetor.agent.connect;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
@@ -27,7 +28,7 @@ public final class MeshCertificates implements AutoCloseable {
     private final Executor executor;
     private final Metrics metrics;
 
-    /** Guarded by this. */
+    @GuardedBy("this")
     private @Nullable Started started;
 
     private record Started(RootsWatch roots, LeafManager leaves) {}

@@ -1,5 +1,6 @@
 package dev.praetor.agent.join;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.base.pki.Certificate;
@@ -42,6 +43,7 @@ final class CertificateRenewal implements Routine {
     private final CredentialFiles files;
 
     /** Servers may omit an address or the index, so a missing one causes only one renewal per start. */
+    @GuardedBy("this")
     private boolean renewed;
 
     CertificateRenewal(EnrolledAgent agent, CredentialFiles files) {
@@ -89,6 +91,7 @@ final class CertificateRenewal implements Routine {
                 .containsAll(CredentialFiles.addresses(agent.config().get()));
     }
 
+    @GuardedBy("this")
     private Certificate renew(CredentialFiles.Credentials current, @Nullable ClusterTrust trust)
             throws IOException, InterruptedException {
         RuntimeConfig config = agent.config().get();

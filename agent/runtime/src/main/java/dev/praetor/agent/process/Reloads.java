@@ -1,5 +1,6 @@
 package dev.praetor.agent.process;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.Agent;
 import dev.praetor.agent.config.AutoReload;
 import dev.praetor.agent.config.RestartSettings;
@@ -38,9 +39,16 @@ final class Reloads implements Reload.Action {
     private final Loader loader;
     private final Logs logs;
     private final ServiceManager manager;
+
+    @GuardedBy("this")
     private AutoReload autoReload;
+
+    @GuardedBy("this")
     private FileWatch files;
+
+    @GuardedBy("this")
     private @Nullable Agent agent;
+
     private volatile List<String> warnings = List.of();
 
     /**
@@ -64,6 +72,7 @@ final class Reloads implements Reload.Action {
         return new FileWatch(() -> FileFingerprints.of(watched.enabled() ? watched.files() : List.of()));
     }
 
+    @GuardedBy("this")
     private void watchFiles() {
         if (autoReload.enabled()) {
             FileWatch watched = files;
@@ -90,6 +99,7 @@ final class Reloads implements Reload.Action {
         return files == watched;
     }
 
+    @GuardedBy("this")
     private void autoReload(AutoReload changed) {
         if (!changed.equals(autoReload)) {
             autoReload = changed;

@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
@@ -26,9 +27,17 @@ final class HealthReader {
     private final LongFunction<Reply<RpcResponse<IndexedCheckServiceNodes>>> fallbackQuery;
     private final PendingReply<RpcResponse<IndexedCheckServiceNodes>> reply;
     private final Consumer<HealthReader> onCancel;
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout deadline;
+
+    @GuardedBy("this")
     private @Nullable Reply<RpcResponse<IndexedCheckServiceNodes>> fallbackReply;
+
+    @GuardedBy("this")
     private boolean done;
+
+    @GuardedBy("this")
     private boolean cancelled;
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.base.reply.Outcome;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * denial, the view ends and its readers query the servers themselves. So old instances are never served while a server
  * could say that the token has changed.
  *
- * <p>Thread-safe. Guarded by this object's lock, which is not held during callbacks.
+ * <p>Thread-safe. The lock is not held during callbacks.
  */
 final class HealthView {
 
@@ -60,16 +61,38 @@ final class HealthView {
     private final byte[] request;
     private final Supplier<Reply<?>> query;
     private final BiConsumer<HealthView, Status> onEnd;
+
+    @GuardedBy("this")
     private final Set<HealthReader> readers = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private @Nullable KnownInstances state;
+
+    @GuardedBy("this")
     private ClientConnection.@Nullable CallHandle call;
+
+    @GuardedBy("this")
     private int attempts;
+
+    @GuardedBy("this")
     private boolean served;
+
+    @GuardedBy("this")
     private boolean offline;
+
+    @GuardedBy("this")
     private @Nullable Status end;
+
+    @GuardedBy("this")
     private long stateBytes;
+
+    @GuardedBy("this")
     private long charged;
+
+    @GuardedBy("this")
     private long usedAt = System.nanoTime();
+
+    @GuardedBy("this")
     private long snapshotAt;
 
     /** The dependencies shared by all views of an agent. */
@@ -192,6 +215,7 @@ final class HealthView {
         return true;
     }
 
+    @GuardedBy("this")
     private void replaceState(@Nullable KnownInstances next) {
         if (state != null) {
             state.release();
@@ -221,6 +245,7 @@ final class HealthView {
         wake(woken, reader -> reader.respond(next));
     }
 
+    @GuardedBy("this")
     private List<HealthReader> removeReaders(Predicate<HealthReader> filter) {
         List<HealthReader> removed = readers.stream().filter(filter).toList();
         removed.forEach(readers::remove);
@@ -328,6 +353,7 @@ final class HealthView {
      * A cache that was between two queries when a snapshot arrived has missed it, and the index does not show that. So
      * it is refreshed once more.
      */
+    @GuardedBy("this")
     private Duration cacheWait(Duration wait) {
         Duration remaining = CACHE_RETRY_DELAY.minusNanos(System.nanoTime() - snapshotAt);
         return remaining.isPositive() && remaining.compareTo(wait) < 0 ? remaining : wait;

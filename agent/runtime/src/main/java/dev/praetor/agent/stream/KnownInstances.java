@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.InstanceSet;
@@ -30,7 +31,11 @@ final class KnownInstances {
     private final InstanceSet instances;
     private final HeapPool memory;
     private final Map<Matching, RpcResponse<IndexedCheckServiceNodes>> responses = new ConcurrentHashMap<>();
+
+    @GuardedBy("this")
     private long charged;
+
+    @GuardedBy("this")
     private boolean released;
 
     KnownInstances(@Unsigned long index, InstanceSet instances, HeapPool memory) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
@@ -22,14 +23,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes gRPC calls to the current server over one connection. When the server changes, new calls use the new connection
- * and in-flight calls stay on the old. Thread-safe; guarded by this object's lock, which is not held during callbacks.
+ * and in-flight calls stay on the old. Thread-safe. The lock is not held during callbacks.
  */
 final class ServerStreams implements AutoCloseable {
 
     private final Dialer dialer;
     private final ServerClient.Destination servers;
     private final GrpcObserver observer;
+
+    @GuardedBy("this")
     private @Nullable Link current;
+
+    @GuardedBy("this")
     private boolean closed;
 
     ServerStreams(Dialer dialer, ServerClient.Destination servers) {
@@ -157,7 +162,11 @@ final class ServerStreams implements AutoCloseable {
         private final byte[] request;
         private final ResponseListener replies;
         private @Nullable Link awaited;
+
+        @GuardedBy("this")
         private ClientConnection.@Nullable CallHandle call;
+
+        @GuardedBy("this")
         private boolean cancelled;
 
         Attempt(String method, Map<String, String> metadata, byte[] request, ResponseListener replies) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.telemetry;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.metrics.Gauge;
 import dev.praetor.base.metrics.GcPauses;
 import dev.praetor.base.metrics.Metrics;
@@ -16,7 +17,11 @@ final class GcTelemetry {
     private final Gauge total;
     private final Gauge longest;
     private final Sample pause;
+
+    @GuardedBy("this")
     private @Nullable GcPauses pauses;
+
+    @GuardedBy("this")
     private boolean closed;
 
     GcTelemetry(Metrics metrics) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.watch;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.http.InternalCalls;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoExec;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the configured watches, each on a virtual thread. As in Consul, a running handler may finish after its watch
- * stops. State is guarded by this object's lock.
+ * stops. Thread-safe.
  */
 public final class AgentWatches implements AutoCloseable {
 
@@ -25,7 +26,11 @@ public final class AgentWatches implements AutoCloseable {
     private final WatchSource source;
     private final HttpCaller caller;
     private final Map<String, String> environment;
+
+    @GuardedBy("this")
     private List<Thread> running = List.of();
+
+    @GuardedBy("this")
     private boolean closed;
 
     /**

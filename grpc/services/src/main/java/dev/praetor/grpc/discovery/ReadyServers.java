@@ -1,5 +1,6 @@
 package dev.praetor.grpc.discovery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.autopilot.AutopilotOverview;
 import dev.praetor.server.autopilot.KnownServer;
@@ -8,11 +9,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Tracks the ready servers and notifies listeners when the list changes. Thread-safe; guarded by {@code this}. */
+/** Tracks the ready servers and notifies listeners when the list changes. Thread-safe. */
 public final class ReadyServers {
 
     private final ServerNode node;
+
+    @GuardedBy("this")
     private final Set<Consumer<List<ReadyServer>>> listeners = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private List<ReadyServer> servers = List.of();
 
     private ReadyServers(ServerNode node) {

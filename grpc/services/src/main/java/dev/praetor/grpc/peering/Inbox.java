@@ -1,5 +1,6 @@
 package dev.praetor.grpc.peering;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.time.Clock;
@@ -22,15 +23,27 @@ final class Inbox implements ResponseListener {
     private static final int MESSAGE_OVERHEAD = 48;
 
     private final Clock clock;
+
+    @GuardedBy("this")
     private final Queue<byte[]> messages = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private long bytes;
 
     /** Counts the messages once the session has started. */
+    @GuardedBy("this")
     private @Nullable HeapPool memory;
 
+    @GuardedBy("this")
     private long lastArrival;
+
+    @GuardedBy("this")
     private @Nullable Status end;
+
+    @GuardedBy("this")
     private Runnable listener = () -> {};
+
+    @GuardedBy("this")
     private boolean notified;
 
     Inbox(Clock clock) {
@@ -77,6 +90,7 @@ final class Inbox implements ResponseListener {
         }
     }
 
+    @GuardedBy("this")
     private void signal() {
         if (!notified) {
             notified = true;
@@ -100,6 +114,7 @@ final class Inbox implements ResponseListener {
         release(bytes);
     }
 
+    @GuardedBy("this")
     private void release(long size) {
         bytes -= size;
         if (memory != null) {

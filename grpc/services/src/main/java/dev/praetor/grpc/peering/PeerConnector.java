@@ -1,5 +1,6 @@
 package dev.praetor.grpc.peering;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.SocketErrors;
 import dev.praetor.base.reply.PendingReply;
@@ -59,9 +60,10 @@ final class PeerConnector {
      */
     private final Set<String> slow = ConcurrentHashMap.newKeySet();
 
-    /** Guarded by this, like the next field. */
+    @GuardedBy("this")
     private @Nullable Loops loops;
 
+    @GuardedBy("this")
     private boolean closed;
 
     /** An open connection. */
@@ -168,8 +170,9 @@ final class PeerConnector {
     /** Closes all connections in the background. */
     synchronized void close() {
         closed = true;
-        if (loops != null) {
-            Thread.ofVirtual().name("peering-close").start(loops::close);
+        Loops started = loops;
+        if (started != null) {
+            Thread.ofVirtual().name("peering-close").start(started::close);
         }
     }
 }

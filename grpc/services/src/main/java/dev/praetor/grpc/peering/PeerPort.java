@@ -1,5 +1,6 @@
 package dev.praetor.grpc.peering;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.Identity;
@@ -33,9 +34,10 @@ public final class PeerPort {
     private final Clock clock;
     private final Timers timers;
 
-    /** Guarded by this, like the next field. */
+    @GuardedBy("this")
     private @Nullable PeeringCertificate loaded;
 
+    @GuardedBy("this")
     private @Nullable ServerTls tls;
 
     /** Creates the port of a server. The router must apply the rate limits. */

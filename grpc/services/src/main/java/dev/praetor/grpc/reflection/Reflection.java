@@ -1,5 +1,6 @@
 package dev.praetor.grpc.reflection;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.grpc.BidiStreamHandler;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Responder;
@@ -21,7 +22,8 @@ public final class Reflection implements BidiStreamHandler {
 
     private final List<Service> services;
 
-    /** Created on first use, which evaluates the table of every message. Guarded by {@code this}. */
+    /** Created on first use, which evaluates the table of every message. */
+    @GuardedBy("this")
     private @Nullable Descriptors descriptors;
 
     private Reflection(List<Service> services) {

@@ -1,5 +1,6 @@
 package dev.praetor.grpc.subscribe;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.RpcStatuses;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The instances of a service as seen with one set of permissions, shared by all subscribers so that each change is
  * computed and encoded once. A feed starts with its first subscriber and ends with its last, or when the whole state is
- * replaced. Thread-safe; {@code this} guards the subscribers and is not held during callbacks.
+ * replaced. Thread-safe. The lock is not held during callbacks.
  */
 final class Feed implements QuerySubscriber<InstanceSet> {
 
@@ -42,11 +43,18 @@ final class Feed implements QuerySubscriber<InstanceSet> {
     private final Watches watches;
     private final Subject subject;
     private final Consumer<Feed> onEnd;
+
+    @GuardedBy("this")
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
+
+    @GuardedBy("this")
     private @Nullable QuerySubscription<InstanceSet> subscription;
+
+    @GuardedBy("this")
     private boolean ended;
 
     /** The subscribers by event loop, or {@code null} if they have changed since the last delivery. */
+    @GuardedBy("this")
     private @Nullable Map<Executor, List<Subscriber>> byLoop;
 
     private volatile @Nullable Latest latest;

@@ -1,5 +1,6 @@
 package dev.praetor.grpc.http2;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
@@ -30,8 +31,14 @@ final class PortBudget {
 
     private final int connectionsPerClient;
     private final HeapPool memory;
+
+    @GuardedBy("this")
     private final Map<String, Client> clients = new HashMap<>();
+
+    @GuardedBy("this")
     private final IdentityHashMap<byte[], Integer> responses = new IdentityHashMap<>();
+
+    @GuardedBy("this")
     private long nextLogNanos = System.nanoTime();
 
     /** The usage of one client address. */
@@ -104,6 +111,7 @@ final class PortBudget {
         return memory.reserved();
     }
 
+    @GuardedBy("this")
     private @Nullable Status charge(String address, long clientBytes, long totalBytes, boolean request) {
         long allowed = request ? memory.limit() / 4 * 3 : memory.limit();
         Client known = clients.get(address);
@@ -120,6 +128,7 @@ final class PortBudget {
         return null;
     }
 
+    @GuardedBy("this")
     private void refund(String address, long clientBytes, long totalBytes) {
         Client client = client(address);
         client.used -= clientBytes;
@@ -129,15 +138,18 @@ final class PortBudget {
         }
     }
 
+    @GuardedBy("this")
     private Client client(String address) {
         return clients.computeIfAbsent(address, _ -> new Client());
     }
 
+    @GuardedBy("this")
     private Status memoryExceeded(String calls, String limit) {
         return reject("gRPC memory limit exceeded: " + calls + " may hold " + limit
                 + "; try again later or give the agent a larger heap");
     }
 
+    @GuardedBy("this")
     private Status reject(String reason) {
         long now = System.nanoTime();
         if (now - nextLogNanos >= 0) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.auth.method;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.http.Url;
 import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.time.Clock;
@@ -90,6 +91,7 @@ final class KeySource {
         }
     }
 
+    @GuardedBy("lock")
     private FetchResult refetch(FetchResult previous) {
         try {
             WebResponse response = request();

@@ -1,5 +1,6 @@
 package dev.praetor.server.auth.remote;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -10,11 +11,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Coalesces concurrent calls with the same key into one. The call continues even if its callers cancel. This object's
- * lock guards its state and is not held during callbacks.
+ * Coalesces concurrent calls with the same key into one. The call continues even if its callers cancel. Thread-safe.
+ * The lock is not held during callbacks.
  */
 final class SingleFlight<T> {
 
+    @GuardedBy("this")
     private final Map<String, List<PendingReply<T>>> waiting = new HashMap<>();
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.server.ca.vault;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.http.SharedTls;
 import dev.praetor.base.http.WebClient;
 import dev.praetor.base.http.WebResponse;
@@ -42,8 +43,10 @@ final class VaultClient {
 
     private volatile @Nullable Session session;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private Timers.@Nullable Timeout renewal;
+
+    @GuardedBy("this")
     private boolean closed;
 
     /** Not a record, so that it never prints its token. */

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.acl;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Clock;
 import dev.praetor.server.auth.method.OidcChallenge;
 import dev.praetor.server.leader.LeaderTask;
@@ -27,6 +28,7 @@ final class PendingLogins implements LeaderTask {
     private final Clock clock;
 
     /** Oldest first. */
+    @GuardedBy("this")
     private final LinkedHashMap<String, Entry> byState = new LinkedHashMap<>();
 
     PendingLogins(Clock clock) {
@@ -49,6 +51,7 @@ final class PendingLogins implements LeaderTask {
         return entry == null ? null : entry.login();
     }
 
+    @GuardedBy("this")
     private void dropExpired() {
         long now = clock.nanoTime();
         while (!byState.isEmpty() && now - byState.firstEntry().getValue().startedNanos() >= LIFETIME.toNanos()) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.coordinate;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
@@ -21,8 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Batches coordinate updates, keeping the latest per node and segment (semantics.md 7.2). Unchanged coordinates are
- * skipped. Updates lost in a leader change are not retried, because nodes resend them periodically. Thread-safe;
- * guarded by this object's lock.
+ * skipped. Updates lost in a leader change are not retried, because nodes resend them periodically. Thread-safe.
  */
 public final class CoordinateUpdates {
 
@@ -37,8 +37,14 @@ public final class CoordinateUpdates {
     private final Consensus consensus;
     private final Timers timers;
     private final Duration period;
+
+    @GuardedBy("this")
     private final Map<NodeSegment, Coordinate> pending = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private boolean scheduled;
+
+    @GuardedBy("this")
     private long discarded;
 
     private record NodeSegment(String node, String segment) {}

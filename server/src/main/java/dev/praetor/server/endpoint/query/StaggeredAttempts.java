@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.query;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -12,8 +13,8 @@ import java.util.function.Predicate;
 
 /**
  * Makes attempts in order until one gives an acceptable value. The next attempt starts when the newest one ends or is
- * still pending after a delay; a slow attempt keeps running and may still win. Guarded by this object's lock, which is
- * not held while an attempt starts or the result is delivered.
+ * still pending after a delay; a slow attempt keeps running and may still win. Thread-safe. The lock is not held while
+ * an attempt starts or the result is delivered.
  */
 final class StaggeredAttempts<T> {
 
@@ -34,11 +35,22 @@ final class StaggeredAttempts<T> {
     private final Duration delay;
     private final PendingReply<Result<T>> result = new PendingReply<>(this::close);
 
+    @GuardedBy("this")
     private final List<Runnable> cancellations = new ArrayList<>();
+
+    @GuardedBy("this")
     private T fallback;
+
+    @GuardedBy("this")
     private int fallbackPosition = -1;
+
+    @GuardedBy("this")
     private int started;
+
+    @GuardedBy("this")
     private int ended;
+
+    @GuardedBy("this")
     private boolean closed;
 
     StaggeredAttempts(

@@ -1,5 +1,6 @@
 package dev.praetor.agent.http.page;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.http.Response.Header;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
@@ -14,7 +15,7 @@ import java.util.Map;
 
 /**
  * A custom web UI served from {@code ui_config.dir}. Files are read on demand and cached while they are unchanged and
- * memory allows. As in Consul, symbolic links are followed anywhere. The cache is guarded by this object's lock.
+ * memory allows. As in Consul, symbolic links are followed anywhere. Thread-safe.
  */
 final class DirectorySite implements Site {
 
@@ -29,6 +30,8 @@ final class DirectorySite implements Site {
 
     private final Path directory;
     private final IndexHtml settings;
+
+    @GuardedBy("this")
     private final Map<Path, SoftReference<CachedFile>> files = new HashMap<>();
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.agent.http.handler.agent;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalState;
@@ -10,8 +11,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until a local service changes or a timeout expires. Releases its resources on completion or cancellation. State
- * is guarded by this object's lock.
+ * Waits until a local service changes or a timeout expires. Releases its resources on completion or cancellation.
+ * Thread-safe.
  */
 final class HashWait {
 
@@ -20,8 +21,14 @@ final class HashWait {
     private final LocalService knownService;
     private final Duration maxWait;
     private final PendingReply<Done> reply = new PendingReply<>(this::release);
+
+    @GuardedBy("this")
     private Timers.@Nullable Timeout timeout;
+
+    @GuardedBy("this")
     private LocalState.@Nullable Subscription subscription;
+
+    @GuardedBy("this")
     private boolean ended;
 
     /**
