@@ -1,5 +1,6 @@
 package dev.praetor.cli.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.http.Connector;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.ServerName;
@@ -42,10 +43,11 @@ final class ClientTls implements Connector.Tls {
     private final String serverName;
     private final boolean verify;
 
-    /** Created lazily. Guarded by {@code this}. */
+    /** Created lazily. */
+    @GuardedBy("this")
     private @Nullable X509ExtendedTrustManager trust;
 
-    /** Guarded by {@code this}. */
+    @GuardedBy("this")
     private boolean prepared;
 
     /**

@@ -1,5 +1,6 @@
 package dev.praetor.cli.process;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.start.ProcessSignal;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignalForwarder {
 
+    @GuardedBy("this")
     private @Nullable CommandProcess child;
 
     /** Starts the child process that will receive the signals. */

@@ -1,5 +1,6 @@
 package dev.praetor.cli.terminal;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -24,8 +25,14 @@ public final class Progress implements AutoCloseable {
     private final PrintStream out;
     private final LongFunction<String> status;
     private final AtomicLong done = new AtomicLong();
+
+    @GuardedBy("this")
     private int width;
+
+    @GuardedBy("this")
     private long seconds;
+
+    @GuardedBy("this")
     private boolean closed;
 
     Progress(PrintStream out, LongFunction<String> status) {
@@ -78,6 +85,7 @@ public final class Progress implements AutoCloseable {
         return true;
     }
 
+    @GuardedBy("this")
     private void erase() {
         if (width > 0) {
             out.print("\r" + " ".repeat(width) + "\r");

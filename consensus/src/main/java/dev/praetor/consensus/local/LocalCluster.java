@@ -1,5 +1,6 @@
 package dev.praetor.consensus.local;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * depends on randomness or real time, so a run with a manual clock and a deterministic executor is exactly
  * reproducible.
  *
- * <p>Guarded by this object's lock, which is never held during callbacks.
+ * <p>Thread-safe. The lock is never held during callbacks.
  */
 public final class LocalCluster {
 
@@ -41,19 +42,34 @@ public final class LocalCluster {
     private final Timers timers;
     private final Duration electionTimeout;
 
+    @GuardedBy("this")
     private final LocalLog log = new LocalLog();
+
+    @GuardedBy("this")
     private final SequencedMap<String, Member> members = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private final Map<String, LocalConsensus> running = new HashMap<>();
     /** The partition of each member, 0 by default. Members in different partitions cannot reach each other. */
+    @GuardedBy("this")
     private final Map<String, Integer> partitions = new HashMap<>();
     /** The commit index known to each running member. */
+    @GuardedBy("this")
     private final Map<String, Long> commitIndexes = new HashMap<>();
     /** When each running member last had contact with a leader, in monotonic nanoseconds. */
+    @GuardedBy("this")
     private final Map<String, Long> lastContact = new HashMap<>();
 
+    @GuardedBy("this")
     private long term = BOOTSTRAP_TERM;
+
+    @GuardedBy("this")
     private long termStart;
+
+    @GuardedBy("this")
     private String leader = "";
+
+    @GuardedBy("this")
     private boolean electionPending;
     /** The leader while it can reach a quorum. Derived from the fields above and updated whenever they change. */
     private volatile @Nullable ActiveLeader activeLeader;
@@ -72,6 +88,7 @@ public final class LocalCluster {
     }
 
     /** Partitions the given members from the rest. They can still reach each other. */
+    @SuppressWarnings("GuardedBy") // change runs its argument under the lock.
     public void isolate(Collection<String> ids) {
         change(() -> {
             int partition = partitions.values().stream()
@@ -84,6 +101,7 @@ public final class LocalCluster {
     }
 
     /** Removes all partitions. */
+    @SuppressWarnings("GuardedBy") // change runs its argument under the lock.
     public void heal() {
         change(partitions::clear);
     }
@@ -97,6 +115,7 @@ public final class LocalCluster {
         }
     }
 
+    @SuppressWarnings("GuardedBy") // change runs its argument under the lock.
     void join(LocalConsensus node) {
         change(() -> {
             running.put(node.id(), node);
@@ -104,6 +123,7 @@ public final class LocalCluster {
         });
     }
 
+    @SuppressWarnings("GuardedBy") // change runs its argument under the lock.
     void leave(LocalConsensus node) {
         change(() -> {
             if (running.remove(node.id(), node)) {
@@ -129,6 +149,7 @@ public final class LocalCluster {
     }
 
     /** Elects a sole voter immediately. With several voters, schedules an election after the timeout. */
+    @GuardedBy("this")
     private void ensureLeader() {
         if (hasActiveLeader() || electionPending) {
             return;
@@ -141,6 +162,7 @@ public final class LocalCluster {
         timers.schedule(electionTimeout, this::electionTimedOut);
     }
 
+    @SuppressWarnings("GuardedBy") // change runs its argument under the lock.
     private void electionTimedOut() {
         change(() -> {
             electionPending = false;
@@ -150,10 +172,12 @@ public final class LocalCluster {
         });
     }
 
+    @GuardedBy("this")
     private boolean hasActiveLeader() {
         return !leader.isEmpty() && reachesQuorum(leader);
     }
 
+    @GuardedBy("this")
     private void elect() {
         leader = "";
         for (Member member : members.values()) {
@@ -164,6 +188,7 @@ public final class LocalCluster {
         }
     }
 
+    @GuardedBy("this")
     private void lead(String id) {
         leader = id;
         term++;
@@ -171,17 +196,23 @@ public final class LocalCluster {
         replicate();
     }
 
+    @GuardedBy("this")
     private long voters() {
         return members.values().stream().filter(Member::voter).count();
     }
 
+    @GuardedBy("this")
     private boolean reachesQuorum(String id) {
-        long reached = members.values().stream()
-                .filter(member -> member.voter() && canReach(id, member.id()))
-                .count();
+        long reached = 0;
+        for (Member member : members.values()) {
+            if (member.voter() && canReach(id, member.id())) {
+                reached++;
+            }
+        }
         return running.containsKey(id) && reached * 2 > voters();
     }
 
+    @GuardedBy("this")
     private boolean canReach(String from, String to) {
         return running.containsKey(to) && partitionOf(from) == partitionOf(to);
     }
@@ -190,16 +221,19 @@ public final class LocalCluster {
      * Returns whether a running member has or can replay all committed entries. A member that restarted empty may need
      * a snapshot first.
      */
+    @GuardedBy("this")
     private boolean hasState(String id) {
         LocalConsensus node = running.get(id);
         return node != null && node.appliedIndex() + 1 >= log.firstIndex();
     }
 
+    @GuardedBy("this")
     private int partitionOf(String id) {
         return partitions.getOrDefault(id, 0);
     }
 
     /** Replicates the log to every member that a leader with a quorum can reach. */
+    @GuardedBy("this")
     private void replicate() {
         if (!hasActiveLeader()) {
             return;
@@ -239,6 +273,7 @@ public final class LocalCluster {
         return first;
     }
 
+    @GuardedBy("this")
     private List<LocalConsensus> others(String id) {
         if (running.size() == 1) {
             return List.of();
@@ -248,6 +283,7 @@ public final class LocalCluster {
         return result;
     }
 
+    @GuardedBy("this")
     private boolean leads(String id, long inTerm) {
         return leader.equals(id) && term == inTerm;
     }
@@ -279,6 +315,7 @@ public final class LocalCluster {
         log.truncate(Math.max(firstNeededIndex() - 1, log.lastIndex() - RETAINED_ENTRIES));
     }
 
+    @GuardedBy("this")
     private long firstNeededIndex() {
         long needed = log.lastIndex();
         for (LocalConsensus node : running.values()) {
@@ -329,6 +366,7 @@ public final class LocalCluster {
      *
      * @return the error, or null on success
      */
+    @SuppressWarnings("GuardedBy") // change runs its argument under the lock.
     @Nullable
     String reconfigure(String id, long inTerm, Reconfiguration change) {
         synchronized (this) {
@@ -357,6 +395,7 @@ public final class LocalCluster {
      *
      * @return the error, or null on success
      */
+    @SuppressWarnings("GuardedBy") // change runs its argument under the lock.
     @Nullable
     String transfer(String id, long inTerm, String target) {
         synchronized (this) {
@@ -376,6 +415,7 @@ public final class LocalCluster {
         return null;
     }
 
+    @GuardedBy("this")
     private @Nullable String successor(String id, String target) {
         for (Member member : members.values()) {
             boolean matches =

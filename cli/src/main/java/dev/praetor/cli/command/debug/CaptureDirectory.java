@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.debug;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 final class CaptureDirectory {
 
     private final Path directory;
+
+    @GuardedBy("this")
     private boolean closed;
 
     CaptureDirectory(Path directory) throws IOException {

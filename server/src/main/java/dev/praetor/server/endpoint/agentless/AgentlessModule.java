@@ -110,7 +110,6 @@ public final class AgentlessModule implements ServerModule {
      * @param stated whether {@code agent_api} is set; if not, existing instances {@linkplain AgentlessSettings#suspend
      *     suspend} the settings
      */
-    @SuppressWarnings("GuardedBy") // update runs the lambda under the lock.
     public void configure(AgentlessSettings changed, boolean stated) {
         synchronized (this) {
             configured = changed;

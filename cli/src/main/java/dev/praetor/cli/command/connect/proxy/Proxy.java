@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.connect.proxy;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import java.io.EOFException;
@@ -27,9 +28,13 @@ final class Proxy implements AutoCloseable {
 
     private final ConsulClient agent;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final Map<ProxyConfig.Route, Listener> listeners = new HashMap<>();
+
+    @GuardedBy("this")
     private @Nullable Connections connections;
+
+    @GuardedBy("this")
     private boolean closed;
 
     Proxy(ConsulClient agent) {
@@ -51,9 +56,11 @@ final class Proxy implements AutoCloseable {
         }
         Connections serving = connections;
         List<ProxyConfig.Route> routes = config.routes();
-        List.copyOf(listeners.keySet()).stream()
-                .filter(route -> !routes.contains(route))
-                .forEach(this::stop);
+        for (ProxyConfig.Route route : List.copyOf(listeners.keySet())) {
+            if (!routes.contains(route)) {
+                stop(route);
+            }
+        }
         IOException failure = null;
         for (ProxyConfig.Route route : routes) {
             try {
@@ -123,14 +130,18 @@ final class Proxy implements AutoCloseable {
         }
     }
 
+    @GuardedBy("this")
     private void stop(ProxyConfig.Route route) {
         Listener listener = Objects.requireNonNull(listeners.remove(route));
         listener.thread().interrupt();
         Relay.close(listener.socket());
     }
 
+    @GuardedBy("this")
     private void stop() {
-        List.copyOf(listeners.keySet()).forEach(this::stop);
+        for (ProxyConfig.Route route : List.copyOf(listeners.keySet())) {
+            stop(route);
+        }
         if (connections != null) {
             connections.tls().close();
         }

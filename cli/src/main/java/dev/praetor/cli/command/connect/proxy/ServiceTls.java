@@ -2,6 +2,7 @@ package dev.praetor.cli.command.connect.proxy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.ClientTrust;
 import dev.praetor.base.tls.Identity;
@@ -48,9 +49,13 @@ final class ServiceTls implements AutoCloseable {
     private final List<Thread> watches = new ArrayList<>();
     private volatile @Nullable Contexts contexts;
 
-    // Guarded by this.
+    @GuardedBy("this")
     private @Nullable Identity identity;
+
+    @GuardedBy("this")
     private List<X509Certificate> roots = List.of();
+
+    @GuardedBy("this")
     private String trustDomain = "";
 
     static ServiceTls watch(ConsulClient agent, String service) {
@@ -82,6 +87,7 @@ final class ServiceTls implements AutoCloseable {
                 .log("Loaded the leaf certificate");
     }
 
+    @GuardedBy("this")
     private void rebuild() throws TlsException {
         if (identity != null && !roots.isEmpty()) {
             contexts = new Contexts(
