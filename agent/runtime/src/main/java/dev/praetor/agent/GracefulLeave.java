@@ -1,5 +1,6 @@
 package dev.praetor.agent;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.http.handler.agent.Leave;
 import dev.praetor.agent.local.Done;
@@ -37,8 +38,14 @@ final class GracefulLeave implements Leave.Action {
     private final AgentContext agent;
     private final LocalComponents local;
     private final Logger log;
+
+    @GuardedBy("this")
     private final List<PendingReply<Done>> waiting = new ArrayList<>();
+
+    @GuardedBy("this")
     private boolean started;
+
+    @GuardedBy("this")
     private boolean done;
 
     GracefulLeave(AgentContext agent, LocalComponents local) {
