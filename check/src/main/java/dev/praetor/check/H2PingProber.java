@@ -38,7 +38,9 @@ record H2PingProber(Probe check, Timers timers, Dialer dialer) implements Prober
     }
 
     private static String reason(IOException cause, Deadline deadline) {
-        String message = Dialer.describe(cause);
-        return deadline.isExpired() && !message.startsWith("dial ") ? "context deadline exceeded" : message;
+        String message = String.valueOf(cause.getMessage());
+        return deadline.isExpired() && !message.startsWith("dial ")
+                ? "context deadline exceeded"
+                : Dialer.describe(cause);
     }
 }
