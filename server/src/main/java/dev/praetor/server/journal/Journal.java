@@ -28,9 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The journal never fails a write or a start. If its disk fails or holds damaged files, it continues in a small store
  * in memory, with the newest records that are still readable; {@link Maintenance} later moves it back to disk and has the
- * lost records copied from a peer.
- *
- * <p>Thread-safe. The lock is not held during callbacks.
+ * lost records copied from a peer. Thread-safe. The lock is not held during callbacks.
  */
 public final class Journal implements CommitListener {
 
@@ -232,9 +230,7 @@ public final class Journal implements CommitListener {
         followers.notifyEach();
     }
 
-    /**
-     * Records steps of the local clock. The commands' times miss a step that is shorter than the pause between them.
-     */
+    /** Records steps of the local clock. Command times miss a step that is shorter than the pause between them. */
     @GuardedBy("this")
     private void observeClock() {
         long step = clockSteps.poll();
@@ -351,9 +347,7 @@ public final class Journal implements CommitListener {
         return followers.when(condition);
     }
 
-    /**
-     * Returns the journal's current contents. Reading them may block on the disk, so never do that on an event loop.
-     */
+    /** Returns the current contents. Reading them may block on the disk, so never do that on an event loop. */
     public synchronized JournalView view() {
         observeClock();
         if (Section.ALL.stream().noneMatch(this::isIncomplete)) {
