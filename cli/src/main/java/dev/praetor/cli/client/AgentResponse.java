@@ -4,10 +4,15 @@ import dev.praetor.base.http.OpenResponse;
 import dev.praetor.base.http.ResponseHead;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.cli.format.Fields;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.wire.Codec;
+import dev.praetor.model.wire.JsonMode;
+import dev.praetor.model.wire.JsonReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -70,5 +75,25 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
             String text = String.valueOf(e.getMessage());
             throw new ClientException(text.equals("unexpected end of JSON input") ? "unexpected EOF" : text);
         }
+    }
+
+    /** Like {@link #json}, for an object. Any other value reads as empty. */
+    public Map<String, @Nullable Object> object() throws ClientException {
+        return Fields.object(json());
+    }
+
+    /** Like {@link #json}, for an array of objects. Any other value reads as empty. */
+    public List<Map<String, @Nullable Object>> objects() throws ClientException {
+        return Fields.objects(json());
+    }
+
+    /** Decodes the body of a successful response, ignoring unknown fields. */
+    public <T> T decode(Codec<T> codec) throws ClientException {
+        return JsonReader.decode(requireSuccess().body(), codec, JsonMode.LENIENT);
+    }
+
+    /** Returns whether a successful response to a conditional write reports that it was applied. */
+    public boolean isTrue() throws ClientException {
+        return requireSuccess().text().contains("true");
     }
 }

@@ -44,8 +44,13 @@ public final class CommandSetup {
         try {
             return flags.connect(terminal);
         } catch (ClientException e) {
-            terminal.error().println(errorPrefix + e.getMessage());
-            throw new CommandAbortedException();
+            throw abort(terminal, errorPrefix + e.getMessage());
         }
+    }
+
+    /** Prints an error, and returns the exception that ends the command. */
+    public static CommandAbortedException abort(Terminal terminal, String message) {
+        terminal.error().println(message);
+        return new CommandAbortedException();
     }
 }

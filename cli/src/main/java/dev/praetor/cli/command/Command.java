@@ -12,6 +12,12 @@ public interface Command {
     /** Runs the command and returns its exit code, or {@link #SHOW_HELP}. */
     int run(List<String> arguments, Terminal terminal);
 
+    /** Prints a usage error, and returns {@link #SHOW_HELP}. */
+    default int failWithHelp(Terminal terminal, String message) {
+        terminal.error().println(message + "\n");
+        return SHOW_HELP;
+    }
+
     /** The exit code after invalid flags or client settings. */
     default int abortedExitCode() {
         return 1;

@@ -1,14 +1,11 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,24 +16,22 @@ public final class EventCommand implements Command {
     private final FlagSet commandFlags = new FlagSet();
     private final Setting<String> name = commandFlags.string("name", "", "Event name.");
     private final NodeFilter filter = new NodeFilter(commandFlags);
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
+        List<String> rest = requests.parse(arguments, terminal);
         if (name.get().isEmpty()) {
-            terminal.error().println("Event name must be specified\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "Event name must be specified");
         }
         String usageError = filter.usageError();
         if (!usageError.isEmpty()) {
             return terminal.fail(usageError);
         }
         if (rest.size() > 1) {
-            terminal.error().println("Too many command line arguments.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "Too many command line arguments.");
         }
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        ConsulClient agent = requests.connect(terminal);
         return fire(agent, rest.isEmpty() ? "" : rest.getFirst(), terminal);
     }
 
@@ -60,7 +55,7 @@ public final class EventCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor event [options] [payload]
 
               Broadcasts a user event with an optional payload to the agents in the
@@ -71,6 +66,6 @@ public final class EventCommand implements Command {
               Target only nodes that run a service with a given tag:
 
                   $ praetor event -name=restart -service='^web$' -tag=canary\
-            """, client.flags(), commandFlags);
+            """);
     }
 }

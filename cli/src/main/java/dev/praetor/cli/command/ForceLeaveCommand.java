@@ -1,14 +1,10 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
@@ -19,19 +15,16 @@ public final class ForceLeaveCommand implements Command {
     private final Setting<Boolean> prune =
             commandFlags.bool("prune", "Deletes the member instead of listing it as left.");
     private final Setting<Boolean> wan = commandFlags.bool("wan", "Affects only the WAN pool.");
-    private final ClientFlags client = new ClientFlags();
-    private final ScopeFlags scope = new ScopeFlags(false);
+    private final ScopedRequests requests = ScopedRequests.forGossip(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> names =
-                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal);
+        List<String> names = requests.parse(arguments, terminal);
         if (names.size() != 1) {
-            terminal.error().println("A single node name must be specified to force leave.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "A single node name must be specified to force leave.");
         }
-        ConsulClient agent = CommandSetup.connect(client, terminal);
-        Target target = scope.applyScope(new Target("/v1/agent/force-leave/", names.getFirst()), terminal);
+        ConsulClient agent = requests.connect(terminal);
+        Target target = requests.applyScope(new Target("/v1/agent/force-leave/", names.getFirst()), terminal);
         if (prune.get()) {
             target.with("prune", "1");
         }
@@ -48,7 +41,7 @@ public final class ForceLeaveCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor force-leave [options] name
 
               Marks a failed member as left. Use this for nodes that will not return. A
@@ -57,6 +50,6 @@ public final class ForceLeaveCommand implements Command {
               -prune    Removes the member from the member list immediately. In a cluster
                         from "praetor init", also revokes its certificate and token
               -wan      Applies the change to the WAN pool only\
-            """, client.flags(), commandFlags.and(scope.tenancyFlags()));
+            """);
     }
 }

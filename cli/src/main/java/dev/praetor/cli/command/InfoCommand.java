@@ -1,14 +1,9 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.ScopeFlags;
-import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
@@ -18,15 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** {@code info}: prints the agent's statistics, grouped and sorted. */
 public final class InfoCommand implements Command {
 
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        CommandSetup.parse(arguments, client.flags(), terminal);
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        requests.parse(arguments, terminal);
+        ConsulClient agent = requests.connect(terminal);
         try {
-            Object self = agent.get(new ScopeFlags(true).applyScopeAndStale(new Target("/v1/agent/self"), terminal))
-                    .json();
+            Object self = agent.get(requests.read("/v1/agent/self", terminal)).json();
             Map<String, @Nullable Object> stats =
                     Fields.object(Fields.object(self).get("Stats"));
             if (stats.isEmpty()) {
@@ -45,10 +39,10 @@ public final class InfoCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor info [options]
 
               Prints the agent's runtime, gossip and Raft statistics for troubleshooting.\
-            """, client.flags(), new FlagSet());
+            """);
     }
 }

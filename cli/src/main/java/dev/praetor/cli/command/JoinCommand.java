@@ -1,14 +1,10 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
@@ -18,21 +14,18 @@ public final class JoinCommand implements Command {
     private final FlagSet commandFlags = new FlagSet();
     private final Setting<Boolean> wan =
             commandFlags.bool("wan", "Joins the WAN pool instead of the LAN pool. Servers only.");
-    private final ClientFlags client = new ClientFlags();
-    private final ScopeFlags scope = new ScopeFlags(false);
+    private final ScopedRequests requests = ScopedRequests.forGossip(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> addresses =
-                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal);
+        List<String> addresses = requests.parse(arguments, terminal);
         if (addresses.isEmpty()) {
-            terminal.error().println("At least one address to join must be specified.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "At least one address to join must be specified.");
         }
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        ConsulClient agent = requests.connect(terminal);
         int joined = 0;
         for (String address : addresses) {
-            Target target = scope.applyScope(new Target("/v1/agent/join/", address), terminal);
+            Target target = requests.applyScope(new Target("/v1/agent/join/", address), terminal);
             if (wan.get()) {
                 target.with("wan", "1");
             }
@@ -52,11 +45,11 @@ public final class JoinCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor join [options] address ...
 
               Joins the running agent to a cluster by contacting the given members. The
               command succeeds if at least one of them responds.\
-            """, client.flags(), commandFlags.and(scope.tenancyFlags()));
+            """);
     }
 }

@@ -2,14 +2,11 @@ package dev.praetor.cli.command;
 
 import dev.praetor.base.json.JsonText;
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -37,11 +34,11 @@ public final class KeyringCommand implements Command {
             "Relays each response through this many other members (at most 5), for unreliable networks.");
     private final Setting<Boolean> localOnly =
             commandFlags.bool("local-only", "Queries the local datacenter only. Requires -list.");
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
+        requests.parse(arguments, terminal);
         Map<KeyringAction, String> requested = requested();
         if (requested.isEmpty()) {
             return SHOW_HELP;
@@ -50,7 +47,7 @@ public final class KeyringCommand implements Command {
         if (usageError != null) {
             return terminal.fail(usageError);
         }
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        ConsulClient agent = requests.connect(terminal);
         KeyringAction action = requested.keySet().iterator().next();
         terminal.out().println(action.progressMessage());
         try {
@@ -135,7 +132,7 @@ public final class KeyringCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor keyring [options]
 
               Manages the gossip encryption keys of all members of the LAN and WAN pools. To
@@ -146,6 +143,6 @@ public final class KeyringCommand implements Command {
                   $ praetor keyring -list
 
               The command fails unless every member completes the operation.\
-            """, client.flags(), commandFlags);
+            """);
     }
 }

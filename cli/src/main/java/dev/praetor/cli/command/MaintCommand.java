@@ -1,15 +1,11 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.catalog.HealthCheck;
 import java.util.List;
@@ -27,16 +23,16 @@ public final class MaintCommand implements Command {
             "reason", "", "Reason for the maintenance, shown in the notes of the maintenance health check.");
     private final Setting<String> service = commandFlags.string(
             "service", "", "ID of a service on this agent. Without it, the command applies to the whole node.");
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
+        requests.parse(arguments, terminal);
         String error = usageError();
         if (!error.isEmpty()) {
             return terminal.fail(error);
         }
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        ConsulClient agent = requests.connect(terminal);
         return enable.get() || disable.get() ? change(agent, terminal) : list(agent, terminal);
     }
 
@@ -74,7 +70,7 @@ public final class MaintCommand implements Command {
         return 0;
     }
 
-    private static int list(ConsulClient agent, Terminal terminal) {
+    private int list(ConsulClient agent, Terminal terminal) {
         String node;
         try {
             node = AgentName.of(agent);
@@ -83,9 +79,8 @@ public final class MaintCommand implements Command {
         }
         Map<String, @Nullable Object> checks;
         try {
-            checks = new TreeMap<>(
-                    Fields.object(agent.get(new ScopeFlags(false).applyScope(new Target("/v1/agent/checks"), terminal))
-                            .json()));
+            checks = new TreeMap<>(Fields.object(
+                    agent.get(requests.target("/v1/agent/checks", terminal)).json()));
         } catch (ClientException e) {
             return terminal.fail("Error getting checks: " + e.getMessage());
         }
@@ -109,7 +104,7 @@ public final class MaintCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor maint [options]
 
               Turns maintenance mode on or off for this agent's node or one of its services.
@@ -127,6 +122,6 @@ public final class MaintCommand implements Command {
 
               Without -enable or -disable, the command prints the current maintenance
               status.\
-            """, client.flags(), commandFlags);
+            """);
     }
 }

@@ -3,15 +3,11 @@ package dev.praetor.cli.command;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.format.SplitClusterWarning;
 import dev.praetor.cli.format.Table;
 import dev.praetor.cli.terminal.Terminal;
@@ -37,21 +33,19 @@ public final class MembersCommand implements Command {
             commandFlags.string("segment", "_all", "Network segment, for compatibility with Consul Enterprise.");
     private final Setting<String> filter =
             commandFlags.string("filter", "", "Lists only results that match this filter expression.");
-    private final ClientFlags client = new ClientFlags();
-    private final ScopeFlags scope = new ScopeFlags(false);
+    private final ScopedRequests requests = ScopedRequests.forGossip(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.tenancyFlags()), terminal);
+        requests.parse(arguments, terminal);
         GoRegexp statusPattern;
         try {
             statusPattern = GoRegexp.compile(status.get());
         } catch (GoParseException e) {
             return terminal.fail("Failed to compile status regexp: " + e.getMessage());
         }
-        ConsulClient agent = CommandSetup.connect(client, terminal);
-        Target target =
-                scope.applyScopeAndStale(new Target("/v1/agent/members").with("segment", segment.get()), terminal);
+        ConsulClient agent = requests.connect(terminal);
+        Target target = requests.read("/v1/agent/members", terminal).with("segment", segment.get());
         if (wan.get()) {
             target.with("wan", "1");
         }
@@ -134,10 +128,10 @@ public final class MembersCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor members [options]
 
               Lists the cluster members known to the agent, with their addresses and status.\
-            """, client.flags(), commandFlags.and(scope.tenancyFlags()));
+            """);
     }
 }

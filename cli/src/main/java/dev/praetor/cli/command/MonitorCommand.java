@@ -1,13 +1,10 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
@@ -20,12 +17,12 @@ public final class MonitorCommand implements Command {
     private final Setting<String> level =
             commandFlags.string("log-level", "INFO", "Minimum log level to stream: trace, debug, info, warn or err.");
     private final Setting<Boolean> json = commandFlags.bool("log-json", "Prints each log line as a JSON object.");
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        requests.parse(arguments, terminal);
+        ConsulClient agent = requests.connect(terminal);
         Target target = new Target("/v1/agent/monitor").with("loglevel", level.get());
         if (json.get()) {
             target.with("logjson", "true");
@@ -54,11 +51,11 @@ public final class MonitorCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor monitor [options]
 
               Streams the agent's logs until you press Ctrl-C. The log level can be more
               verbose than the one in the agent's configuration.\
-            """, client.flags(), commandFlags);
+            """);
     }
 }

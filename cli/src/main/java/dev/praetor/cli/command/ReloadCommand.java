@@ -2,24 +2,21 @@ package dev.praetor.cli.command;
 
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /** {@code reload}: reloads the agent's configuration. */
 public final class ReloadCommand implements Command {
 
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        CommandSetup.parse(arguments, client.flags(), terminal);
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        requests.parse(arguments, terminal);
+        ConsulClient agent = requests.connect(terminal);
         try {
             AgentResponse response =
                     agent.put(new Target("/v1/agent/reload"), new byte[0]).requireSuccess();
@@ -36,11 +33,11 @@ public final class ReloadCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor reload
 
               Reloads the agent's configuration files and applies the reloadable settings. A
               warning lists any changed settings that require a restart.\
-            """, client.flags(), new FlagSet());
+            """);
     }
 }

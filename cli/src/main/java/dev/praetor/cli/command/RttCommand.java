@@ -2,14 +2,11 @@ package dev.praetor.cli.command;
 
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.coordinate.Coordinates;
@@ -28,16 +25,15 @@ public final class RttCommand implements Command {
     private final FlagSet commandFlags = new FlagSet();
     private final Setting<Boolean> wan =
             commandFlags.bool("wan", "Uses coordinates from the WAN pool instead of the LAN pool.");
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> nodes = CommandSetup.parse(arguments, commandFlags.and(client.flags()), terminal);
+        List<String> nodes = requests.parse(arguments, terminal);
         if (nodes.isEmpty() || nodes.size() > 2) {
-            terminal.error().println("One or two node names must be specified\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "One or two node names must be specified");
         }
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        ConsulClient agent = requests.connect(terminal);
         try {
             terminal.out().println(estimate(agent, nodes));
             return 0;
@@ -144,7 +140,7 @@ public final class RttCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor rtt [options] node1 [node2]
 
               Estimates the round-trip latency of two nodes from their network
@@ -155,6 +151,6 @@ public final class RttCommand implements Command {
               To compare servers in different datacenters, use -wan and NODE.DATACENTER:
 
                   $ praetor rtt -wan server-1.dc1 server-1.dc2\
-            """, client.flags(), commandFlags);
+            """);
     }
 }

@@ -12,26 +12,55 @@ import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 
 /**
- * Flags and request builders for commands that accept {@code -datacenter} and {@code -stale}, and optionally a
- * namespace and partition. Not thread-safe.
+ * A command's own flags, together with those that connect to the agent and those that set the scope of its requests.
+ * The factory decides which scope flags the command accepts, which must be the same as in Consul. Not thread-safe.
  */
 public final class ScopedRequests {
 
     private final FlagSet commandFlags;
     private final ClientFlags client = new ClientFlags();
     private final ScopeFlags scope;
+    private final FlagSet serverFlags;
     private final FlagSet tenants;
 
-    /**
-     * Declares the flags.
-     *
-     * @param commandFlags the command's own flags
-     * @param tenants 0 for no tenancy flags, 1 for {@code -partition}, 2 for {@code -partition} and {@code -namespace}
-     */
-    public ScopedRequests(FlagSet commandFlags, int tenants) {
+    private ScopedRequests(FlagSet commandFlags, boolean datacenter, boolean partition, boolean namespace) {
         this.commandFlags = commandFlags;
-        this.scope = new ScopeFlags(tenants == 2);
-        this.tenants = tenants == 0 ? new FlagSet() : scope.tenancyFlags();
+        this.scope = new ScopeFlags(namespace);
+        this.serverFlags = datacenter ? scope.serverFlags() : new FlagSet();
+        this.tenants = partition ? scope.tenancyFlags() : new FlagSet();
+    }
+
+    /** Accepts no scope flags. */
+    public static ScopedRequests forAgent(FlagSet flags) {
+        return new ScopedRequests(flags, false, false, false);
+    }
+
+    /** Accepts only {@code -partition}. */
+    static ScopedRequests forGossip(FlagSet flags) {
+        return new ScopedRequests(flags, false, true, false);
+    }
+
+    /** Accepts {@code -datacenter} and {@code -stale}. */
+    public static ScopedRequests forDatacenter(FlagSet flags) {
+        return new ScopedRequests(flags, true, false, false);
+    }
+
+    /** Accepts {@code -datacenter}, {@code -stale} and {@code -partition}. */
+    public static ScopedRequests forPartition(FlagSet flags) {
+        return new ScopedRequests(flags, true, true, false);
+    }
+
+    /** Accepts {@code -datacenter}, {@code -stale}, {@code -partition} and {@code -namespace}. */
+    public static ScopedRequests forNamespace(FlagSet flags) {
+        return new ScopedRequests(flags, true, true, true);
+    }
+
+    /** Parses the flags, and aborts the command if there are positional arguments. */
+    public void parseFlagsOnly(List<String> arguments, Terminal terminal) {
+        List<String> rest = parse(arguments, terminal);
+        if (!rest.isEmpty()) {
+            throw CommandSetup.abort(terminal, "Too many arguments (expected 0, got " + rest.size() + ")");
+        }
     }
 
     /** Returns the positional arguments. */
@@ -66,7 +95,7 @@ public final class ScopedRequests {
     }
 
     private FlagSet all() {
-        return commandFlags.and(client.flags()).and(scope.serverFlags()).and(tenants);
+        return commandFlags.and(client.flags()).and(serverFlags).and(tenants);
     }
 
     /** Builds a request that honors {@code -stale}. */
@@ -91,6 +120,6 @@ public final class ScopedRequests {
 
     /** Builds the command's help text. */
     public String help(String description) {
-        return Help.of(description, client.flags().and(scope.serverFlags()), commandFlags.and(tenants));
+        return Help.of(description, client.flags().and(serverFlags), commandFlags.and(tenants));
     }
 }

@@ -36,6 +36,17 @@ public final class Fields {
                 : List.of();
     }
 
+    public static boolean flag(Map<String, @Nullable Object> object, String name) {
+        return Boolean.TRUE.equals(object.get(name));
+    }
+
+    /** Sets a field unless the value is empty. */
+    public static <K> void putIfSet(Map<K, ? super String> object, K name, String value) {
+        if (!value.isEmpty()) {
+            object.put(name, value);
+        }
+    }
+
     /** Returns a number field as it was written, or {@code "0"}. */
     public static String number(Map<String, @Nullable Object> object, String name) {
         return object.get(name) instanceof JsonNumber number ? number.text() : "0";

@@ -9,11 +9,12 @@ import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's API as used by the ACL commands. Each method takes a {@code failure} prefix for its error message.
+ * The agent's API as used by the ACL commands. A {@code failure} argument is the prefix of the error message.
  * Objects are JSON trees, read with {@link Fields}. Not thread-safe.
  */
 public final class AclAgent {
@@ -39,11 +40,14 @@ public final class AclAgent {
         return Fields.object(request("GET", target, null, failure));
     }
 
-    /** Reads an object, or returns null if it does not exist. */
-    public @Nullable Map<String, @Nullable Object> find(Target target, String failure) throws AclFailure {
+    /** Reads an object, and fails with the message {@code notFound} if it does not exist. */
+    public Map<String, @Nullable Object> require(Target target, String failure, String notFound) throws AclFailure {
         try {
             AgentResponse response = client.get(requests.applyScope(target, terminal));
-            return response.status() == NOT_FOUND ? null : Fields.object(response.json());
+            if (response.status() == NOT_FOUND) {
+                throw new AclFailure(notFound);
+            }
+            return response.object();
         } catch (ClientException e) {
             throw wrap(failure, e);
         }
@@ -75,17 +79,18 @@ public final class AclAgent {
         }
     }
 
-    /** Sends a request and ignores the response body. */
-    public void command(String method, Target target, byte[] body, String failure) throws AclFailure {
+    /**
+     * Deletes an object and prints a confirmation.
+     *
+     * @param noun its kind, capitalized
+     */
+    public void delete(Target target, String noun, String id) throws AclFailure {
         try {
-            client.send(method, requests.applyScope(target, terminal), body).requireSuccess();
+            client.delete(requests.applyScope(target, terminal)).requireSuccess();
         } catch (ClientException e) {
-            throw wrap(failure, e);
+            throw wrap("Error deleting " + noun.toLowerCase(Locale.ROOT) + " \"" + id + "\"", e);
         }
-    }
-
-    public void delete(Target target, String failure) throws AclFailure {
-        command("DELETE", target, new byte[0], failure);
+        terminal.out().println(noun + " \"" + id + "\" deleted successfully");
     }
 
     private static AclFailure wrap(String failure, ClientException reason) {

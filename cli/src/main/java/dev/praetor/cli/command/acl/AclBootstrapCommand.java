@@ -1,28 +1,25 @@
 package dev.praetor.cli.command.acl;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.DataArgument;
-import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
 /** {@code acl bootstrap}: creates the initial management token. */
-public final class AclBootstrapCommand implements Command {
+public final class AclBootstrapCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final AclOutput output = new AclOutput(flags);
-    private final AclCommandRunner runner = new AclCommandRunner(flags, 0);
     private String secret = "";
 
-    @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, rest -> read(rest, terminal), this::create);
+    public AclBootstrapCommand() {
+        super(ScopedRequests::forDatacenter);
     }
 
-    private void read(List<String> arguments, Terminal terminal) throws AclFailure {
+    @Override
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
         if (arguments.size() > 1) {
             throw new AclFailure("This command takes up to one argument");
         }
@@ -37,7 +34,8 @@ public final class AclBootstrapCommand implements Command {
         }
     }
 
-    private void create(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         output.print(
                 agent,
@@ -50,7 +48,7 @@ public final class AclBootstrapCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl bootstrap [options]
 
               Creates the cluster's initial management token, which has all permissions, and

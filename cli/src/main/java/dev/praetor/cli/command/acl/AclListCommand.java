@@ -1,14 +1,10 @@
 package dev.praetor.cli.command.acl;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
-import dev.praetor.cli.flag.FlagSet;
-import dev.praetor.cli.terminal.Terminal;
-import java.util.List;
 import java.util.Locale;
 
 /** The list commands that take no filter, such as {@code acl policy list}. */
-public final class AclListCommand implements Command {
+public final class AclListCommand extends AclCommand {
 
     /** The kinds of object to list, each with its description of {@code -meta}. */
     public enum ListKind {
@@ -32,30 +28,23 @@ public final class AclListCommand implements Command {
 
     private final ListKind kind;
     private final AclView view;
-    private final FlagSet flags = new FlagSet();
     private final AclOutput output;
-    private final AclCommandRunner runner;
 
     public AclListCommand(ListKind kind, AclView view) {
         this.kind = kind;
         this.view = view;
         output = new AclOutput(flags, kind.metadata);
-        runner = new AclCommandRunner(flags);
     }
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::list);
-    }
-
-    private void list(AclAgent agent) throws AclFailure {
+    protected void execute(AclAgent agent) throws AclFailure {
         String failure = "Failed to retrieve the " + kind.noun() + " list";
         output.print(agent, agent.list(new Target("/v1/acl/" + kind.path), failure), view);
     }
 
     @Override
     public String help() {
-        return runner.help("Usage: praetor acl " + kind.noun().replace(' ', '-') + " list [options]\n\n  Lists all "
+        return requests.help("Usage: praetor acl " + kind.noun().replace(' ', '-') + " list [options]\n\n  Lists all "
                 + kind.path.replace('-', ' ') + ".");
     }
 }

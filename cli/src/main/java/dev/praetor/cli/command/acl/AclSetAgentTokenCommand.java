@@ -13,7 +13,7 @@ import java.util.Map;
 /** {@code acl set-agent-token}: sets one of the agent's own tokens. */
 public final class AclSetAgentTokenCommand implements Command {
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

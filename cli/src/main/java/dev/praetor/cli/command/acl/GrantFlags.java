@@ -17,34 +17,18 @@ public final class GrantFlags {
     private final Setting<String> templateFile;
     private final Setting<List<String>> variables;
 
-    private GrantFlags(FlagSet flags, String subject, boolean withRoles, String templateUsage, String fileUsage) {
+    /** Declares the flags for a token or a role. */
+    public GrantFlags(FlagSet flags, AclKind owner) {
+        String subject = owner.noun();
         this.policies = links(flags, subject, AclKind.POLICY);
-        this.roles = withRoles ? links(flags, subject, AclKind.ROLE) : null;
+        this.roles = owner == AclKind.TOKEN ? links(flags, subject, AclKind.ROLE) : null;
         this.services = services(flags, subject);
         this.nodes = nodes(flags, subject);
-        this.template = flags.string("templated-policy", "", templateUsage);
-        this.templateFile = flags.string("templated-policy-file", "", fileUsage);
+        this.template =
+                flags.string("templated-policy", "", "Templated policy to attach. Set its variables with -var.");
+        this.templateFile = flags.string(
+                "templated-policy-file", "", "HCL or JSON file of templated policies to attach, with their variables.");
         this.variables = variables(flags, "-templated-policy flag");
-    }
-
-    /** Declares the flags for a token. */
-    public static GrantFlags ofToken(FlagSet flags) {
-        return new GrantFlags(
-                flags,
-                "token",
-                true,
-                "Templated policy to attach. Set its variables with -var.",
-                "HCL or JSON file of templated policies to attach, with their variables.");
-    }
-
-    /** Declares the flags for a role. */
-    public static GrantFlags ofRole(FlagSet flags) {
-        return new GrantFlags(
-                flags,
-                "role",
-                false,
-                "Templated policy to attach. Set its variables with -var.",
-                "HCL or JSON file of templated policies to attach, with their variables.");
     }
 
     /** Declares the flags that attach policies or roles to a token or role. */

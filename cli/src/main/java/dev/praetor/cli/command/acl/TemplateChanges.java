@@ -23,28 +23,23 @@ public final class TemplateChanges {
         }
     }
 
-    /**
-     * The flag descriptions.
-     *
-     * @param conflict part of the error message for combining append and replace flags
-     */
-    public record Usages(
-            String append,
-            String appendFile,
-            String replace,
-            String replaceFile,
-            String variablesOf,
-            String conflict) {}
+    /** Declares the flags for a token or a role. */
+    public TemplateChanges(FlagSet flags, AclKind owner) {
+        appended = declare(flags, "append", "to add to the " + owner.noun());
+        replacement = declare(flags, "replace", "that replaces the " + owner.noun());
+        variables = GrantFlags.variables(flags, "-append-templated-policy or -replace-templated-policy flag");
+        // Consul's two error messages differ by this dash.
+        conflict = owner == AclKind.TOKEN ? "-" : "";
+    }
 
-    public TemplateChanges(FlagSet flags, Usages usages) {
-        appended = new Source(
-                flags.string("append-templated-policy", "", usages.append()),
-                flags.string("append-templated-policy-file", "", usages.appendFile()));
-        replacement = new Source(
-                flags.string("replace-templated-policy", "", usages.replace()),
-                flags.string("replace-templated-policy-file", "", usages.replaceFile()));
-        variables = GrantFlags.variables(flags, usages.variablesOf());
-        conflict = usages.conflict();
+    private static Source declare(FlagSet flags, String verb, String effect) {
+        String name = verb + "-templated-policy";
+        return new Source(
+                flags.string(name, "", "Templated policy " + effect + "'s current ones. Set its variables with -var."),
+                flags.string(
+                        name + "-file",
+                        "",
+                        "Like `-" + name + "`, but reads the policies and their variables from a file."));
     }
 
     /** Rejects a combination of append and replace flags. */

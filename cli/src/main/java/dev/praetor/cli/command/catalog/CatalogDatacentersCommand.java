@@ -3,6 +3,7 @@ package dev.praetor.cli.command.catalog;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
@@ -10,14 +11,12 @@ import java.util.List;
 /** {@code catalog datacenters}: lists the known datacenters, nearest first. */
 public final class CatalogDatacentersCommand implements Command {
 
-    private final CatalogRequests requests = new CatalogRequests(new FlagSet(), 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        ConsulClient agent = requests.prepare(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
+        requests.parseFlagsOnly(arguments, terminal);
+        ConsulClient agent = requests.connect(terminal);
         try {
             Object response = agent.get(requests.target("/v1/catalog/datacenters", terminal))
                     .json();

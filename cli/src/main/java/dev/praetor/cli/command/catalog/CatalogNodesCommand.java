@@ -5,6 +5,7 @@ import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
@@ -30,14 +31,12 @@ public final class CatalogNodesCommand implements Command {
             "node-meta", "Lists only nodes with this `key=value` metadata. Repeat it to require several pairs.");
     private final Setting<String> service =
             flags.string("service", "", "Lists only nodes that run the service with this `id or name`.");
-    private final CatalogRequests requests = new CatalogRequests(flags, 1);
+    private final ScopedRequests requests = ScopedRequests.forPartition(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        ConsulClient agent = requests.prepare(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
+        requests.parseFlagsOnly(arguments, terminal);
+        ConsulClient agent = requests.connect(terminal);
         boolean byService = !service.get().isEmpty();
         List<Map<String, @Nullable Object>> nodes;
         AgentResponse response;
@@ -61,9 +60,10 @@ public final class CatalogNodesCommand implements Command {
     }
 
     private Target target(boolean byService, Terminal terminal) {
-        Target target = requests.withScopeAndMeta(
-                byService ? new Target("/v1/catalog/service/", service.get()) : new Target("/v1/catalog/nodes"),
-                nodeMeta.get(),
+        Target target = requests.applyScope(
+                CatalogRequests.withMeta(
+                        byService ? new Target("/v1/catalog/service/", service.get()) : new Target("/v1/catalog/nodes"),
+                        nodeMeta.get()),
                 terminal);
         if (!filter.get().isEmpty()) {
             target.with("filter", filter.get());

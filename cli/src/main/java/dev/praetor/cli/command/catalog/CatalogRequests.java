@@ -1,42 +1,16 @@
 package dev.praetor.cli.command.catalog;
 
-import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.ScopedRequests;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.terminal.Terminal;
-import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** Flags and request builders for the {@code catalog} commands, which take no positional arguments. Not thread-safe. */
+/** The parts that {@code catalog nodes} and {@code catalog services} share. */
 final class CatalogRequests {
 
-    private final ScopedRequests requests;
+    private CatalogRequests() {}
 
-    /** Takes the same parameters as {@link ScopedRequests}. */
-    CatalogRequests(FlagSet flags, int tenants) {
-        this.requests = new ScopedRequests(flags, tenants);
-    }
-
-    /** Parses the command line and returns a client, or null after printing an error. */
-    @Nullable
-    ConsulClient prepare(List<String> arguments, Terminal terminal) {
-        List<String> rest = requests.parse(arguments, terminal);
-        if (!rest.isEmpty()) {
-            terminal.error().println("Too many arguments (expected 0, got " + rest.size() + ")");
-            return null;
-        }
-        return requests.connect(terminal);
-    }
-
-    Target target(String path, Terminal terminal) {
-        return requests.target(path, terminal);
-    }
-
-    /** Adds the scope and the node metadata filter to a request. */
-    Target withScopeAndMeta(Target request, Map<String, String> nodeMeta, Terminal terminal) {
-        Target target = requests.applyScope(request, terminal);
+    /** Adds the node metadata filter to a request. */
+    static Target withMeta(Target target, Map<String, String> nodeMeta) {
         nodeMeta.forEach((key, value) -> target.add("node-meta", key + ":" + value));
         return target;
     }
@@ -49,9 +23,5 @@ final class CatalogRequests {
                     .println("Listing them requires an ACL token with " + permissions
                             + ". Pass one with -token or CONSUL_HTTP_TOKEN.");
         }
-    }
-
-    String help(String description) {
-        return requests.help(description);
     }
 }

@@ -5,6 +5,7 @@ import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
@@ -28,20 +29,18 @@ public final class CatalogServicesCommand implements Command {
             "Lists only services on nodes with this `key=value` metadata. If repeated, nodes must match "
                     + "every pair.");
     private final Setting<Boolean> tags = flags.bool("tags", "Also prints each service's tags.");
-    private final CatalogRequests requests = new CatalogRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        ConsulClient agent = requests.prepare(arguments, terminal);
-        if (agent == null) {
-            return 1;
-        }
+        requests.parseFlagsOnly(arguments, terminal);
+        ConsulClient agent = requests.connect(terminal);
         boolean byNode = !node.get().isEmpty();
         Target target = byNode ? new Target("/v1/catalog/node/", node.get()) : new Target("/v1/catalog/services");
         AgentResponse response;
         Map<String, @Nullable Object> body;
         try {
-            response = agent.get(requests.withScopeAndMeta(target, nodeMeta.get(), terminal));
+            response = agent.get(requests.applyScope(CatalogRequests.withMeta(target, nodeMeta.get()), terminal));
             body = Fields.object(response.json());
         } catch (ClientException e) {
             return terminal.fail("Error listing services" + (byNode ? " for node: " : ": ") + e.getMessage());

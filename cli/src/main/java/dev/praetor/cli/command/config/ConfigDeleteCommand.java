@@ -24,7 +24,7 @@ public final class ConfigDeleteCommand implements Command {
             flags.bool("cas", "Deletes the entry only if its ModifyIndex equals -modify-index (check-and-set).");
     private final Setting<Long> modifyIndex =
             flags.unsigned("modify-index", "Expected ModifyIndex of the entry. Requires -cas.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

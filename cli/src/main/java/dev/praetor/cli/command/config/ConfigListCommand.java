@@ -21,7 +21,7 @@ public final class ConfigListCommand implements Command {
     private final Setting<String> kind = flags.string("kind", "", "Kind of config entries to list.");
     private final Setting<String> filter =
             flags.string("filter", "", "Filter expression for the entries. Supported for service-defaults only.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -19,7 +19,7 @@ public final class ConfigReadCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final Setting<String> kind = flags.string("kind", "", "Kind of the config entry.");
     private final Setting<String> name = flags.string("name", "", "Name of the config entry.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -32,7 +32,7 @@ public final class ConfigWriteCommand implements Command {
     private final Setting<Boolean> dryRun = flags.bool(
             "dry-run",
             "Validates the entries of one or more files and shows which proxies would change, without writing.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     public ConfigWriteCommand() {
         flags.extensions("atomic", "dry-run");

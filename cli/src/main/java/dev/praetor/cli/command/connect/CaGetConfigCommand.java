@@ -16,7 +16,7 @@ public final class CaGetConfigCommand implements Command {
 
     static final String PATH = "/v1/connect/ca/configuration";
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

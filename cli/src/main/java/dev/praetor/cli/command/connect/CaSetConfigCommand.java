@@ -33,7 +33,7 @@ public final class CaSetConfigCommand implements Command {
             "force-without-cross-signing",
             "Rotates the root even if the old one cannot sign the new one. Connections may fail until every service has"
                     + " a new certificate.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

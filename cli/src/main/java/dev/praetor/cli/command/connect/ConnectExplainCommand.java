@@ -17,7 +17,7 @@ public final class ConnectExplainCommand implements Command {
 
     private static final int BROKEN = 2;
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -32,7 +32,7 @@ public final class ConnectExposeCommand implements Command {
     private final Setting<String> protocol = flags.string("protocol", "tcp", "Protocol of the service.");
     private final Setting<List<String>> hosts =
             flags.list("host", "Host name that routes to the service. May be repeated.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -1,15 +1,13 @@
 package dev.praetor.cli.command.connect;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.format.Table;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.ArrayList;
@@ -22,15 +20,15 @@ public final class ConnectProxiesCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
     private final Setting<String> service = flags.string("service", "", "Lists only the proxies of this service.");
-    private final ClientFlags clientFlags = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = CommandSetup.parse(arguments, flags.and(clientFlags.flags()), terminal);
+        List<String> rest = requests.parse(arguments, terminal);
         if (!rest.isEmpty()) {
             return terminal.fail("Expected no arguments, got " + rest.size() + ". Use -service to select a service.");
         }
-        ConsulClient client = CommandSetup.connect(clientFlags, terminal);
+        ConsulClient client = requests.connect(terminal);
         Target all = new Target("/v1/praetor/connect/proxies");
         try {
             print(
@@ -70,13 +68,13 @@ public final class ConnectProxiesCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor connect proxies [options]
 
               Lists the Envoy proxies that use this agent. Shows whether each has its current
               configuration, what it is waiting for, and what Envoy rejected.
 
                   $ praetor connect proxies -service web\
-            """, clientFlags.flags(), flags);
+            """);
     }
 }

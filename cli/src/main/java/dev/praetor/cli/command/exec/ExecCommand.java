@@ -63,8 +63,7 @@ public final class ExecCommand implements Command {
             return terminal.fail("Failed to read stdin: " + e.getMessage());
         }
         if (job.isEmpty()) {
-            terminal.error().println("Must specify a command to execute\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "Must specify a command to execute");
         }
         String usageError = filter.usageError();
         if (!usageError.isEmpty()) {

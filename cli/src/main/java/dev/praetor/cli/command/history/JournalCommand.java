@@ -12,7 +12,7 @@ import java.util.List;
 abstract class JournalCommand implements Command {
 
     final FlagSet flags = new FlagSet();
-    final ScopedRequests requests = new ScopedRequests(flags, 0);
+    final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
     final NameFlags names;
     private final String action;
 

@@ -18,7 +18,7 @@ public final class IntentionCheckCommand implements Command {
 
     private static final int FAILED = 2;
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -28,7 +28,7 @@ public final class IntentionCreateCommand implements Command {
             flags.bool("replace", "Replaces an existing intention with the same source and destination.");
     private final Setting<Map<String, String>> meta =
             flags.assignments("meta", "Metadata for the intention as key=value. May be repeated.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -11,14 +11,11 @@ import java.util.List;
 /** {@code intention delete}: deletes an intention. */
 public final class IntentionDeleteCommand implements Command {
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         IntentionSelector selector = IntentionSelector.read(requests, arguments, terminal);
-        if (selector == null) {
-            return 1;
-        }
         ConsulClient client = requests.connect(terminal);
         try {
             client.delete(selector.target(requests, terminal)).requireSuccess();

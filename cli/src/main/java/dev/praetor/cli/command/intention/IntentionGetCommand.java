@@ -25,14 +25,11 @@ import java.util.TreeMap;
 /** {@code intention get}: shows one intention. */
 public final class IntentionGetCommand implements Command {
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         IntentionSelector selector = IntentionSelector.read(requests, arguments, terminal);
-        if (selector == null) {
-            return 1;
-        }
         return get(requests.connect(terminal), selector, terminal);
     }
 

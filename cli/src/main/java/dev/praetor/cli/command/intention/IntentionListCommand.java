@@ -17,7 +17,7 @@ public final class IntentionListCommand implements Command {
 
     private static final int EXIT_NO_INTENTIONS = 2;
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

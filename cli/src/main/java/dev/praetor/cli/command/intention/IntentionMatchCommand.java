@@ -26,7 +26,7 @@ public final class IntentionMatchCommand implements Command {
             flags.bool("source", "Matches intentions that have the service as their source.");
     private final Setting<Boolean> destination = flags.bool(
             "destination", "Matches intentions that have the service as their destination. This is the default.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -1,10 +1,10 @@
 package dev.praetor.cli.command.intention;
 
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the intention that a command operates on.
@@ -16,12 +16,11 @@ record IntentionSelector(List<String> names) {
     /** The base path of the intention endpoints. */
     static final String BASE_PATH = "/v1/connect/intentions";
 
-    /** Parses a command's arguments. Returns null after printing an error. */
-    static @Nullable IntentionSelector read(ScopedRequests requests, List<String> arguments, Terminal terminal) {
+    /** Parses a command's arguments. Aborts the command if they are invalid. */
+    static IntentionSelector read(ScopedRequests requests, List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
         if (rest.isEmpty() || rest.size() > 2) {
-            terminal.error().println("command requires exactly 1 or 2 arguments");
-            return null;
+            throw CommandSetup.abort(terminal, "command requires exactly 1 or 2 arguments");
         }
         return new IntentionSelector(rest);
     }

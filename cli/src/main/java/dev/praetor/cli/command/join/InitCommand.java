@@ -35,8 +35,7 @@ public final class InitCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags.flags(), terminal);
         if (!rest.isEmpty()) {
-            terminal.error().println("This command takes no arguments.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "This command takes no arguments.");
         }
         return flags.execute(terminal, directory -> initialize(directory, terminal));
     }

@@ -34,8 +34,7 @@ public final class JoinTokenCreateCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags.and(client.flags()), terminal);
         if (!rest.isEmpty()) {
-            terminal.error().println("This command takes no arguments.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "This command takes no arguments.");
         }
         JoinTokenOptions options =
                 new JoinTokenOptions(server.get(), GoDuration.format(ttl.get()), uses.isGiven() ? uses.get() : 1);

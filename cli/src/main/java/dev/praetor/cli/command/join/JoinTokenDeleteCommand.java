@@ -22,8 +22,7 @@ public final class JoinTokenDeleteCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, client.flags(), terminal);
         if (rest.size() != 1) {
-            terminal.error().println("Specify exactly one join token or its ID.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "Specify exactly one join token or its ID.");
         }
         try {
             String argument = DataArgument.text(rest.getFirst(), terminal.in()).strip();

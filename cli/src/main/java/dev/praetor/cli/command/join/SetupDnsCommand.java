@@ -30,8 +30,7 @@ public final class SetupDnsCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags.and(client.flags()), terminal);
         if (!rest.isEmpty()) {
-            terminal.error().println("This command takes no arguments.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "This command takes no arguments.");
         }
         try {
             apply(client.connect(terminal));

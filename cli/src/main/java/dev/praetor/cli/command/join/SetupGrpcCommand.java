@@ -25,8 +25,7 @@ public final class SetupGrpcCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags, terminal);
         if (!rest.isEmpty()) {
-            terminal.error().println("This command takes no arguments.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "This command takes no arguments.");
         }
         try {
             terminal.out()

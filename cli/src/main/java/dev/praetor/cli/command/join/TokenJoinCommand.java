@@ -58,8 +58,7 @@ public final class TokenJoinCommand implements Command {
         }
         List<String> rest = CommandSetup.parse(arguments, flags.flags(), terminal);
         if (rest.size() != 1) {
-            terminal.error().println("Specify exactly one join token or @FILE, after the options.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "Specify exactly one join token or @FILE, after the options.");
         }
         return flags.execute(terminal, directory -> join(directory, token(rest.getFirst(), terminal), terminal));
     }

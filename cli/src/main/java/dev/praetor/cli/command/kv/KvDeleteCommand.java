@@ -21,11 +21,7 @@ public final class KvDeleteCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = requests.parse(arguments, terminal);
-        if (rest.size() > 1) {
-            return terminal.fail("Too many arguments (expected 1, got " + rest.size() + ")");
-        }
-        String key = rest.isEmpty() ? "" : KvRequests.stripLeadingSlash(rest.getFirst());
+        String key = requests.parseKey(arguments, terminal);
         if (key.isEmpty() && !recurse.get()) {
             return terminal.fail("Error! Missing KEY argument");
         }

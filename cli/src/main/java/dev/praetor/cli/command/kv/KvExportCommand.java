@@ -18,15 +18,11 @@ public final class KvExportCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = requests.parse(arguments, terminal);
-        if (rest.size() > 1) {
-            return terminal.fail("Too many arguments (expected 1, got " + rest.size() + ")");
-        }
-        String prefix = rest.isEmpty() ? "" : KvRequests.stripLeadingSlash(rest.getFirst());
+        String prefix = requests.parseKey(arguments, terminal);
         ConsulClient client = requests.connect(terminal);
         try {
             List<Map<String, @Nullable Object>> entries =
-                    KvRequests.entries(client, requests.key(prefix, terminal).with("recurse", ""));
+                    KvRequests.entries(client.get(requests.key(prefix, terminal).with("recurse", "")));
             terminal.out().println(json(entries));
             return 0;
         } catch (ClientException e) {

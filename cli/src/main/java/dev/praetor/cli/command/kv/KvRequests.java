@@ -2,6 +2,7 @@ package dev.praetor.cli.command.kv;
 
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.PraetorFeatures;
 import dev.praetor.cli.client.Target;
@@ -21,11 +22,21 @@ final class KvRequests {
     private final ScopedRequests requests;
 
     KvRequests(FlagSet flags) {
-        requests = new ScopedRequests(flags, 2);
+        requests = ScopedRequests.forNamespace(flags);
     }
 
     List<String> parse(List<String> arguments, Terminal terminal) {
         return requests.parse(arguments, terminal);
+    }
+
+    /** Parses the flags, and returns the optional key or prefix without a leading slash. */
+    String parseKey(List<String> arguments, Terminal terminal) {
+        List<String> rest = parse(arguments, terminal);
+        if (rest.size() > 1) {
+            throw CommandSetup.abort(terminal, "Too many arguments (expected 1, got " + rest.size() + ")");
+        }
+        String key = rest.isEmpty() ? "" : rest.getFirst();
+        return key.startsWith("/") ? key.substring(1) : key;
     }
 
     ConsulClient connect(Terminal terminal) {
@@ -41,10 +52,6 @@ final class KvRequests {
     }
 
     /** Reads entries. Returns an empty list if the key does not exist. */
-    static List<Map<String, @Nullable Object>> entries(ConsulClient client, Target target) throws ClientException {
-        return entries(client.get(target));
-    }
-
     static List<Map<String, @Nullable Object>> entries(AgentResponse response) throws ClientException {
         return response.status() == 404 ? List.of() : Fields.objects(response.json());
     }
@@ -71,9 +78,5 @@ final class KvRequests {
                             + "\nTo allow larger values, raise limits.kv_max_value_size in the agent's configuration.")
                     : e;
         }
-    }
-
-    static String stripLeadingSlash(String key) {
-        return key.startsWith("/") ? key.substring(1) : key;
     }
 }

@@ -1,16 +1,13 @@
 package dev.praetor.cli.command.lock;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.command.AgentName;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.GoPath;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.process.CommandProcess;
 import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.process.SignalForwarder;
@@ -49,25 +46,23 @@ public final class LockCommand implements Command {
     private final Setting<Boolean> shell =
             commandFlags.bool("shell", true, "Passes the command to $SHELL instead of running it directly.");
     private final Setting<Boolean> verbose = commandFlags.bool("verbose", "Prints progress messages.");
-    private final ClientFlags client = new ClientFlags();
-    private final ScopeFlags scope = new ScopeFlags(false);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(commandFlags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest =
-                CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.serverFlags()), terminal);
+        List<String> rest = requests.parse(arguments, terminal);
         String error = usageError(rest);
         if (!error.isEmpty()) {
             return terminal.fail(error);
         }
-        ConsulClient agent = CommandSetup.connect(client, terminal);
+        ConsulClient agent = requests.connect(terminal);
         try {
             AgentName.of(agent);
         } catch (ClientException e) {
             return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
         return runLocked(
-                new LockStore(agent, target -> scope.applyScope(target, terminal)),
+                new LockStore(agent, target -> requests.applyScope(target, terminal)),
                 rest,
                 new LockProgress(terminal, verbose.get()));
     }
@@ -182,7 +177,7 @@ public final class LockCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor lock [options] prefix child...
 
               Acquires a lock in the KV store, runs a command while holding it, and releases
@@ -195,6 +190,6 @@ public final class LockCommand implements Command {
               environment.
 
                   $ praetor lock backups/nightly ./backup --all\
-            """, client.flags().and(scope.serverFlags()), commandFlags);
+            """);
     }
 }

@@ -29,7 +29,7 @@ public final class LoginCommand implements Command {
             "localhost:8550",
             "The address on which to wait for the browser's redirect with -type=oidc.");
     private final BearerFlags bearer = new BearerFlags(flags);
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     public LoginCommand() {
         flags.extensions("oidc-callback-listen-addr");

@@ -11,7 +11,7 @@ import java.util.List;
 /** {@code logout}: deletes the token that the command authenticates with. */
 public final class LogoutCommand implements Command {
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

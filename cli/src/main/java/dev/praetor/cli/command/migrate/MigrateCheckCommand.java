@@ -5,15 +5,13 @@ import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ReportFormat;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.command.ValidateCommand;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.FindingReport;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.FindingCodec;
@@ -26,16 +24,16 @@ public final class MigrateCheckCommand implements Command {
     private final ReportFormat format = new ReportFormat(flags);
     private final Setting<List<String>> directories = flags.list(
             "config-dir", "Also validates the new servers' configuration in this directory. Can be repeated.");
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (!format.accepts(CommandSetup.parse(arguments, flags.and(client.flags()), terminal), terminal)) {
+        if (!format.accepts(requests.parse(arguments, terminal), terminal)) {
             return FindingReport.FAILED;
         }
         List<Finding> findings = new ArrayList<>();
         try {
-            findings.addAll(new HttpPreflight(CommandSetup.connect(client, terminal), terminal).run());
+            findings.addAll(new HttpPreflight(requests.connect(terminal), terminal).run());
         } catch (ClientException e) {
             terminal.error().println("Error checking the datacenter: " + e.getMessage());
             return FindingReport.FAILED;
@@ -67,7 +65,7 @@ public final class MigrateCheckCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor migrate check [options]
 
               Checks whether Praetor can take over a running Consul datacenter. Run it
@@ -76,6 +74,6 @@ public final class MigrateCheckCommand implements Command {
 
               Exits with 0 if all checks pass, 1 after a warning, and 2 after a failure or
               if the checks cannot run.\
-            """, client.flags(), flags);
+            """);
     }
 }

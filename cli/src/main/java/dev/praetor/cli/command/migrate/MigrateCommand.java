@@ -3,13 +3,11 @@ package dev.praetor.cli.command.migrate;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ReportFormat;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.migration.ConsulServerStatus;
 import dev.praetor.model.migration.MigrationOptions;
@@ -48,7 +46,7 @@ public final class MigrateCommand implements Command {
     private final Setting<Boolean> dryRun = flags.bool("dry-run", "Stops after the rehearsal, without pausing writes.");
     private final Setting<Boolean> force = flags.bool(
             "force", "Continues even if the rehearsal needs over two thirds of -max-pause. Skips no other check.");
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(flags);
 
     public MigrateCommand(Direction direction) {
         this.direction = direction;
@@ -56,13 +54,13 @@ public final class MigrateCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (!format.accepts(CommandSetup.parse(arguments, flags.and(client.flags()), terminal), terminal)) {
+        if (!format.accepts(requests.parse(arguments, terminal), terminal)) {
             return 1;
         }
         if (!maxPause.get().isPositive()) {
             return terminal.fail("-max-pause must be positive, but is " + GoDuration.format(maxPause.get()));
         }
-        MigrationClient servers = new MigrationClient(CommandSetup.connect(client, terminal));
+        MigrationClient servers = new MigrationClient(requests.connect(terminal));
         MigrationStatus before;
         try {
             before = servers.status();
@@ -150,9 +148,6 @@ public final class MigrateCommand implements Command {
                   following; see "praetor migrate status".
                 """;
         };
-        return Help.of(
-                description + "\n  It is safe to repeat, and the servers continue if it is interrupted.",
-                client.flags(),
-                flags);
+        return requests.help(description + "\n  It is safe to repeat, and the servers continue if it is interrupted.");
     }
 }

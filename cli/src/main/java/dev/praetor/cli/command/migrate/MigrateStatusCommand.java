@@ -1,12 +1,10 @@
 package dev.praetor.cli.command.migrate;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ReportFormat;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.migration.MigrationStatus;
 import java.util.List;
@@ -15,15 +13,15 @@ import java.util.List;
 public final class MigrateStatusCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final ReportFormat format = new ReportFormat(flags);
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        if (!format.accepts(CommandSetup.parse(arguments, flags.and(client.flags()), terminal), terminal)) {
+        if (!format.accepts(requests.parse(arguments, terminal), terminal)) {
             return 1;
         }
         try {
-            MigrationStatus status = new MigrationClient(CommandSetup.connect(client, terminal)).status();
+            MigrationStatus status = new MigrationClient(requests.connect(terminal)).status();
             terminal.out().println(format.isJson() ? StatusText.json(status) : StatusText.pretty(status));
             return 0;
         } catch (ClientException e) {
@@ -33,11 +31,11 @@ public final class MigrateStatusCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor migrate status [options]
 
               Shows whether Consul or Praetor is in charge, the last write pause, and which
               of Consul's servers follow Praetor. Run it against one of the new servers.\
-            """, client.flags(), flags);
+            """);
     }
 }

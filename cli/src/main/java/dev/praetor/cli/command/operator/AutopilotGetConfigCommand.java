@@ -18,7 +18,7 @@ public final class AutopilotGetConfigCommand implements Command {
 
     static final String PATH = "/v1/operator/autopilot/configuration";
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -40,7 +40,7 @@ public final class AutopilotSetConfigCommand implements Command {
             "Stored for compatibility with Consul Enterprise, and has no effect: `true|false`.");
     private final Setting<String> version =
             flags.value("upgrade-version-tag", "Stored for compatibility with Consul Enterprise, and has no effect.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -37,7 +37,7 @@ public final class AutopilotStateCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
     private final Setting<String> format = flags.string("format", "pretty", "Output format: pretty or json.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -14,7 +14,7 @@ import java.util.List;
 public final class DoctorCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final ReportFormat format = new ReportFormat(flags);
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

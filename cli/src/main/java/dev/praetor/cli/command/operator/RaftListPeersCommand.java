@@ -13,7 +13,7 @@ import java.util.List;
 /** {@code operator raft list-peers}: lists the Raft peers in configuration order. */
 public final class RaftListPeersCommand implements Command {
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

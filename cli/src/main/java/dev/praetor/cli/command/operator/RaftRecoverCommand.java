@@ -20,14 +20,11 @@ import org.jspecify.annotations.Nullable;
 public final class RaftRecoverCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final Setting<Boolean> yes = flags.bool("yes", false, "Recover, instead of only printing the plan.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> extra = requests.parse(arguments, terminal);
-        if (!extra.isEmpty()) {
-            return terminal.fail("Too many arguments (expected 0, got " + extra.size() + ")");
-        }
+        requests.parseFlagsOnly(arguments, terminal);
         ConsulClient agent = requests.connect(terminal);
         Target target = requests.inDatacenter("/v1/praetor/recover");
         try {

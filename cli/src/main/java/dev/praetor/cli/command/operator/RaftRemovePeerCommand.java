@@ -16,7 +16,7 @@ public final class RaftRemovePeerCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final Setting<String> address = flags.string("address", "", "Address (IP:port) of the server to remove.");
     private final Setting<String> id = flags.string("id", "", "Node ID of the server to remove.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -16,7 +16,7 @@ public final class RaftTransferLeaderCommand implements Command {
 
     private final FlagSet flags = new FlagSet();
     private final Setting<String> id = flags.string("id", "", "Node ID of the server that should become the leader.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -25,14 +25,11 @@ public final class UsageInstancesCommand implements Command {
             flags.bool("connect", "Shows only service mesh (Connect) services. Conflicts with -billable.");
     private final Setting<Boolean> allDatacenters =
             flags.bool("all-datacenters", "Counts all federated datacenters instead of only one.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = requests.parse(arguments, terminal);
-        if (!rest.isEmpty()) {
-            return terminal.fail("Too many arguments (expected 0, got " + rest.size() + ")");
-        }
+        requests.parseFlagsOnly(arguments, terminal);
         if (billable.get() && connect.get()) {
             return terminal.fail("Cannot specify both -billable and -connect flags");
         }

@@ -24,7 +24,7 @@ public final class ServicesDeregisterCommand implements Command {
     private final Setting<String> id = flags.string("id", "", "ID of the service to deregister.");
     private final Setting<String> node = flags.string(
             "node", "", "Node to deregister the service from, if it is not the agent's own. Requires -id.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

@@ -33,7 +33,7 @@ public final class ServicesRegisterCommand implements Command {
     private final Setting<List<String>> tags = flags.list("tag", "Adds a tag. Repeatable.");
     private final Setting<Map<String, String>> taggedAddresses =
             flags.assignments("tagged-address", "Adds a tagged address as name=address. Repeatable.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 2);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {

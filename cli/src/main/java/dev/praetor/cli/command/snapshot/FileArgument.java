@@ -1,10 +1,10 @@
 package dev.praetor.cli.command.snapshot;
 
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.flag.FlagException;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The FILE argument of the snapshot commands. */
 final class FileArgument {
@@ -15,25 +15,22 @@ final class FileArgument {
      * Parses the flags, then behaves like {@link #of}. For commands that do not contact an agent; as in Consul, they
      * print a flag error both before and after the flag list.
      */
-    static @Nullable String parse(List<String> arguments, FlagSet flags, Terminal terminal) {
+    static String parse(List<String> arguments, FlagSet flags, Terminal terminal) {
         try {
             return of(flags.parse(arguments), terminal);
         } catch (FlagException e) {
             e.print(flags, terminal.error());
-            terminal.error().println(e.getMessage());
-            return null;
+            throw CommandSetup.abort(terminal, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Returns the file name, or null after printing an error if there is not exactly one argument. */
-    static @Nullable String of(List<String> arguments, Terminal terminal) {
+    /** Returns the file name, or aborts the command if there is not exactly one argument. */
+    static String of(List<String> arguments, Terminal terminal) {
         if (arguments.isEmpty()) {
-            terminal.error().println("Missing FILE argument");
-            return null;
+            throw CommandSetup.abort(terminal, "Missing FILE argument");
         }
         if (arguments.size() > 1) {
-            terminal.error().println("Too many arguments (expected 1, got " + arguments.size() + ")");
-            return null;
+            throw CommandSetup.abort(terminal, "Too many arguments (expected 1, got " + arguments.size() + ")");
         }
         return arguments.getFirst();
     }

@@ -19,9 +19,6 @@ public final class SnapshotDecodeCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         String file = FileArgument.parse(arguments, flags, terminal);
-        if (file == null) {
-            return 1;
-        }
         // The first pass verifies the snapshot and reads its metadata. The second prints the records.
         SnapshotReadResult<Terminal> verified = new SnapshotReadResult<>(terminal);
         SnapshotReadResult<Terminal> printed = new SnapshotReadResult<>(terminal);

@@ -25,9 +25,6 @@ public final class SnapshotInspectCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         String file = FileArgument.parse(arguments, flags, terminal);
-        if (file == null) {
-            return 1;
-        }
         SnapshotReadResult<SnapshotStats> read =
                 new SnapshotReadResult<>(new SnapshotStats(details.get(), depth.get(), filter.get()));
         try (InputStream input = SnapshotInputFile.open(file)) {

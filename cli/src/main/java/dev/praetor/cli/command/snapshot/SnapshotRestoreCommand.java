@@ -16,15 +16,12 @@ import java.util.List;
 /** {@code snapshot restore}: uploads a snapshot, which replaces the cluster state. */
 public final class SnapshotRestoreCommand implements Command {
 
-    private final ScopedRequests requests = new ScopedRequests(new FlagSet(), 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
         String file = FileArgument.of(rest, terminal);
-        if (file == null) {
-            return 1;
-        }
         ConsulClient client = requests.connect(terminal);
         try (InputStream archive = SnapshotInputFile.open(file)) {
             Target target = requests.target(SnapshotSaveCommand.PATH, terminal);

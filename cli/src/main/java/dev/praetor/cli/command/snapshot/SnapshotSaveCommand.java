@@ -32,15 +32,12 @@ public final class SnapshotSaveCommand implements Command {
             "append-filename",
             "Adds the agent's version, its datacenter or both to the file name. Takes a comma-separated "
                     + "list of version and dc.");
-    private final ScopedRequests requests = new ScopedRequests(flags, 0);
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
         String file = FileArgument.of(rest, terminal);
-        if (file == null) {
-            return 1;
-        }
         return save(requests.connect(terminal), file, terminal);
     }
 

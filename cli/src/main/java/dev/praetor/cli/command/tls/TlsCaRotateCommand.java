@@ -43,8 +43,7 @@ public final class TlsCaRotateCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = CommandSetup.parse(arguments, flags.and(client.flags()), terminal);
         if (!rest.isEmpty()) {
-            terminal.error().println("This command takes no arguments.\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "This command takes no arguments.");
         }
         if (certificate.isGiven() != key.isGiven()) {
             return terminal.fail("Specify both -new-cert and -new-key, or neither.");

@@ -34,8 +34,7 @@ public final class WatchCommand implements Command {
         List<String> child =
                 CommandSetup.parse(arguments, commandFlags.and(client.flags()).and(scope.serverFlags()), terminal);
         if (watchFlags.type().isEmpty()) {
-            terminal.error().println("Watch type must be specified\n");
-            return SHOW_HELP;
+            return failWithHelp(terminal, "Watch type must be specified");
         }
         WatchPlan plan;
         ConsulClient agent;

@@ -2,7 +2,7 @@ package dev.praetor.cli.command.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.cli.command.Command;
+import dev.praetor.cli.CommandLine;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,7 @@ class SnapshotCommandsTest {
         return new String(resource(name), StandardCharsets.UTF_8);
     }
 
-    private static Result run(Command command, String... arguments) {
+    private static Result run(String command, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream error = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
@@ -59,12 +60,15 @@ class SnapshotCommandsTest {
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(error, true, StandardCharsets.UTF_8),
                 Map.of());
-        int exit = command.run(List.of(arguments), terminal);
+        int exit = CommandLine.run(
+                Stream.concat(Stream.of("snapshot", command), Stream.of(arguments))
+                        .toList(),
+                terminal);
         return new Result(exit, out.toString(StandardCharsets.UTF_8), error.toString(StandardCharsets.UTF_8));
     }
 
     private static Result inspect(String... arguments) {
-        return run(new SnapshotInspectCommand(), arguments);
+        return run("inspect", arguments);
     }
 
     @Test
@@ -137,7 +141,7 @@ class SnapshotCommandsTest {
 
     @Test
     void decodePrintsEveryRecord() {
-        Result result = run(new SnapshotDecodeCommand(), archive);
+        Result result = run("decode", archive);
         assertThat(result.exit()).isZero();
         List<String> lines = result.out().lines().toList();
         assertThat(lines).hasSize(219);

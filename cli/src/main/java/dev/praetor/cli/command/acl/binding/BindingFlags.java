@@ -2,6 +2,7 @@ package dev.praetor.cli.command.acl.binding;
 
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.Fields;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +18,13 @@ final class BindingFlags {
     private final Setting<String> name;
     private final Setting<Map<String, String>> variables;
 
-    BindingFlags(FlagSet flags, String typeUsage) {
+    BindingFlags(FlagSet flags) {
         description = flags.string("description", "", "Description of the binding rule.");
         selector = flags.string(
                 "selector",
                 "",
                 "Expression over the verified identity attributes. The rule applies to logins that match it.");
-        type = flags.string("bind-type", "service", typeUsage);
+        type = flags.string("bind-type", "service", "Type of grant: service, node, role, policy or templated-policy.");
         name = flags.string(
                 "bind-name",
                 "",
@@ -52,16 +53,10 @@ final class BindingFlags {
      * copied too; it matches every login.
      */
     void applyTo(Map<String, @Nullable Object> rule) {
-        put(rule, "Description", description);
-        put(rule, "BindName", name);
+        Fields.putIfSet(rule, "Description", description.get());
+        Fields.putIfSet(rule, "BindName", name.get());
         if (selector.isGiven()) {
             rule.put("Selector", selector.get());
-        }
-    }
-
-    private static void put(Map<String, @Nullable Object> rule, String field, Setting<String> setting) {
-        if (!setting.get().isEmpty()) {
-            rule.put(field, setting.get());
         }
     }
 

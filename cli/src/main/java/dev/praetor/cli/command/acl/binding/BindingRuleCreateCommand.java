@@ -1,12 +1,10 @@
 package dev.praetor.cli.command.acl.binding;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.LinkedHashMap;
@@ -15,24 +13,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl binding-rule create}. */
-public final class BindingRuleCreateCommand implements Command {
+public final class BindingRuleCreateCommand extends AclCommand {
 
     static final String META = "Also shows each binding rule's Raft indexes.";
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> method =
             flags.string("method", "", "Name of the auth method that the rule belongs to. Required.");
-    private final BindingFlags binding =
-            new BindingFlags(flags, "Type of grant: service, node, role, policy or templated-policy.");
+    private final BindingFlags binding = new BindingFlags(flags);
     private final AclOutput output = new AclOutput(flags, META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::check, this::create);
-    }
-
-    private void check(List<String> arguments) throws AclFailure {
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
         AclFailure.requireFlag("method", method.get());
         AclFailure.requireFlag("bind-type", binding.type().get());
         AclFailure.requireFlag("bind-name", binding.name().get());
@@ -41,7 +32,8 @@ public final class BindingRuleCreateCommand implements Command {
         }
     }
 
-    private void create(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         Map<String, @Nullable Object> rule = new LinkedHashMap<>();
         rule.put("AuthMethod", method.get());
@@ -56,7 +48,7 @@ public final class BindingRuleCreateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl binding-rule create [options]
 
               Creates a binding rule for an auth method. Logins that match the selector

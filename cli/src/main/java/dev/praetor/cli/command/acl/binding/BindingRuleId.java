@@ -41,10 +41,6 @@ final class BindingRuleId {
 
     /** Reads a rule that must exist. */
     static Map<String, @Nullable Object> read(AclAgent agent, String id, String failure) throws AclFailure {
-        Map<String, @Nullable Object> rule = agent.find(target(id), failure);
-        if (rule == null) {
-            throw new AclFailure("Binding rule not found with ID \"" + id + "\"");
-        }
-        return rule;
+        return agent.require(target(id), failure, "Binding rule not found with ID \"" + id + "\"");
     }
 }

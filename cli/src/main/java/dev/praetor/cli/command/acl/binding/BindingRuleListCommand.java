@@ -1,30 +1,20 @@
 package dev.praetor.cli.command.acl.binding;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
-import dev.praetor.cli.terminal.Terminal;
-import java.util.List;
 
 /** {@code acl binding-rule list}. */
-public final class BindingRuleListCommand implements Command {
+public final class BindingRuleListCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> method = flags.string("method", "", "Lists only the rules of this auth method.");
     private final AclOutput output = new AclOutput(flags, BindingRuleCreateCommand.META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::list);
-    }
-
-    private void list(AclAgent agent) throws AclFailure {
+    protected void execute(AclAgent agent) throws AclFailure {
         Target target = new Target("/v1/acl/binding-rules");
         if (!method.get().isEmpty()) {
             target.with("authmethod", method.get());
@@ -34,7 +24,7 @@ public final class BindingRuleListCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl binding-rule list [options]
 
               Lists binding rules, optionally for a single auth method.\

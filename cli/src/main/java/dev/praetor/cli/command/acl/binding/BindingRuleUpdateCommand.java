@@ -1,11 +1,9 @@
 package dev.praetor.cli.command.acl.binding;
 
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -15,29 +13,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl binding-rule update}. */
-public final class BindingRuleUpdateCommand implements Command {
+public final class BindingRuleUpdateCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final BindingRuleId id = new BindingRuleId(flags, "update");
-    private final BindingFlags binding =
-            new BindingFlags(flags, "Type of grant: service, node, role, policy or templated-policy.");
+    private final BindingFlags binding = new BindingFlags(flags);
     private final Setting<Boolean> noMerge = flags.bool(
             "no-merge",
             "Replaces the whole rule instead of merging. Omitted fields are cleared; the ID and auth "
                     + "method are kept.");
     private final AclOutput output = new AclOutput(flags, BindingRuleCreateCommand.META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(
-                arguments,
-                terminal,
-                rest -> id.require("Cannot update a binding rule without specifying the -id parameter"),
-                this::update);
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
+        id.require("Cannot update a binding rule without specifying the -id parameter");
     }
 
-    private void update(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         String fullId = id.resolve(agent);
         Map<String, @Nullable Object> current =
@@ -76,7 +68,7 @@ public final class BindingRuleUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl binding-rule update -id ID [options]
 
               Updates a binding rule. Fields that you omit keep their values, unless you

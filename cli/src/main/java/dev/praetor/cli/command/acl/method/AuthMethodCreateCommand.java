@@ -1,12 +1,10 @@
 package dev.praetor.cli.command.acl.method;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.LinkedHashMap;
@@ -15,30 +13,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl auth-method create}. */
-public final class AuthMethodCreateCommand implements Command {
+public final class AuthMethodCreateCommand extends AclCommand {
 
     static final String META = "Also shows the auth method's Raft indexes.";
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> type =
             flags.string("type", "", "Type of the auth method: kubernetes, jwt or aws-iam. Required.");
     private final Setting<String> name = flags.string("name", "", "Name of the auth method. Required.");
     private final AuthMethodFlags fields = new AuthMethodFlags(
             flags, "Auth method configuration as JSON. Use @FILE to read a file, or - for standard input.");
     private final AclOutput output = new AclOutput(flags, META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::check, this::create);
-    }
-
-    private void check(List<String> arguments) throws AclFailure {
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
         AclFailure.requireFlag("type", type.get());
         AclFailure.requireFlag("name", name.get());
     }
 
-    private void create(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         Map<String, @Nullable Object> method = new LinkedHashMap<>();
         method.put("Name", name.get());
@@ -69,7 +62,7 @@ public final class AuthMethodCreateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl auth-method create -name NAME -type TYPE [options]
 
               Creates an auth method, which lets clients log in with a credential from

@@ -50,17 +50,11 @@ final class AuthMethodFlags {
 
     /** Copies the flags that are set into an auth method, except for its configuration. */
     void applyTo(Map<String, @Nullable Object> method) {
-        put(method, "DisplayName", displayName.get());
-        put(method, "Description", description.get());
-        put(method, "TokenLocality", locality.get());
+        Fields.putIfSet(method, "DisplayName", displayName.get());
+        Fields.putIfSet(method, "Description", description.get());
+        Fields.putIfSet(method, "TokenLocality", locality.get());
         if (maxTokenTtl.get().isPositive()) {
             method.put("MaxTokenTTL", GoDuration.format(maxTokenTtl.get()));
-        }
-    }
-
-    private static void put(Map<String, @Nullable Object> object, String field, String value) {
-        if (!value.isEmpty()) {
-            object.put(field, value);
         }
     }
 
@@ -100,13 +94,13 @@ final class AuthMethodFlags {
 
     /** Copies the Kubernetes flags into a configuration. */
     void applyKubernetesTo(Map<String, @Nullable Object> config, Terminal terminal) throws AclFailure {
-        put(config, "Host", host.get());
+        Fields.putIfSet(config, "Host", host.get());
         try {
-            put(config, "CACert", DataArgument.text(caCert.get(), terminal.in()));
+            Fields.putIfSet(config, "CACert", DataArgument.text(caCert.get(), terminal.in()));
         } catch (IOException e) {
             throw new AclFailure("Invalid '-kubernetes-ca-cert' value: " + e.getMessage());
         }
-        put(config, "ServiceAccountJWT", serviceAccountJwt.get());
+        Fields.putIfSet(config, "ServiceAccountJWT", serviceAccountJwt.get());
     }
 
     /** Throws if any of the Kubernetes flags is missing. */

@@ -1,12 +1,10 @@
 package dev.praetor.cli.command.acl.method;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
@@ -14,12 +12,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl auth-method read}. */
-public final class AuthMethodReadCommand implements Command {
+public final class AuthMethodReadCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> name = flags.string("name", "", "Name of the auth method to show.");
     private final AclOutput output = new AclOutput(flags, AuthMethodCreateCommand.META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     static Target target(String name) {
         return new Target("/v1/acl/auth-method/", name);
@@ -33,22 +29,22 @@ public final class AuthMethodReadCommand implements Command {
     }
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, rest -> requireName(name), this::read);
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
+        requireName(name);
     }
 
-    private void read(AclAgent agent) throws AclFailure {
-        Map<String, @Nullable Object> method =
-                agent.find(target(name.get()), "Error reading auth method \"" + name.get() + "\"");
-        if (method == null) {
-            throw new AclFailure("Auth method not found with name \"" + name.get() + "\"");
-        }
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
+        Map<String, @Nullable Object> method = agent.require(
+                target(name.get()),
+                "Error reading auth method \"" + name.get() + "\"",
+                "Auth method not found with name \"" + name.get() + "\"");
         output.print(agent, method, new AuthMethodView());
     }
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl auth-method read -name NAME [options]
 
               Shows an auth method and its configuration.\

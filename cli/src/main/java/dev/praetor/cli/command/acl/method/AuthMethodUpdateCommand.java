@@ -1,12 +1,10 @@
 package dev.praetor.cli.command.acl.method;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -16,9 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl auth-method update}. */
-public final class AuthMethodUpdateCommand implements Command {
+public final class AuthMethodUpdateCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> name = flags.string("name", "", "Name of the auth method to update.");
     private final AuthMethodFlags fields = new AuthMethodFlags(
             flags,
@@ -29,26 +26,22 @@ public final class AuthMethodUpdateCommand implements Command {
             "Replaces the whole auth method instead of merging. Omitted fields are cleared; the name and "
                     + "type are kept.");
     private final AclOutput output = new AclOutput(flags, AuthMethodCreateCommand.META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::check, this::update);
-    }
-
-    private void check(List<String> arguments) throws AclFailure {
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
         if (name.get().isEmpty()) {
             throw new AclFailure("Cannot update an auth method without specifying the -name parameter");
         }
     }
 
-    private void update(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         Target target = AuthMethodReadCommand.target(name.get());
-        Map<String, @Nullable Object> current = agent.find(target, "Error when retrieving current auth method");
-        if (current == null) {
-            throw new AclFailure("Auth method not found with name \"" + name.get() + "\"");
-        }
+        Map<String, @Nullable Object> current = agent.require(
+                target,
+                "Error when retrieving current auth method",
+                "Auth method not found with name \"" + name.get() + "\"");
         Map<String, @Nullable Object> method = new LinkedHashMap<>(noMerge.get() ? Map.of() : current);
         method.put("Name", name.get());
         method.put("Type", current.get("Type"));
@@ -80,7 +73,7 @@ public final class AuthMethodUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl auth-method update -name NAME [options]
 
               Updates an auth method. Fields that you omit keep their values, unless you

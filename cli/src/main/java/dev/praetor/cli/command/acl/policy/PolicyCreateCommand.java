@@ -1,14 +1,12 @@
 package dev.praetor.cli.command.acl.policy;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.PolicyView;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
@@ -18,26 +16,25 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl policy create}. */
-public final class PolicyCreateCommand implements Command {
+public final class PolicyCreateCommand extends AclCommand {
 
     static final String META = "Also shows the hash and Raft indexes.";
     static final String RULES = "Rules as text, @FILE to read a file, or - to read standard input.";
     static final String DATACENTERS = "Limits the policy to this datacenter. Repeatable.";
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> name = flags.string("name", "", "Policy name. Required.");
     private final Setting<String> description = flags.string("description", "", "Policy description.");
     private final Setting<String> rules = flags.string("rules", "", RULES);
     private final Setting<List<String>> datacenters = flags.list("valid-datacenter", DATACENTERS);
     private final AclOutput output = new AclOutput(flags, META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, rest -> AclFailure.requireFlag("name", name.get()), this::create);
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
+        AclFailure.requireFlag("name", name.get());
     }
 
-    private void create(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         Map<String, @Nullable Object> policy = new LinkedHashMap<>();
         policy.put("Name", name.get());
@@ -57,7 +54,7 @@ public final class PolicyCreateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl policy create -name NAME [options]
 
               Creates an ACL policy. Pass the rules inline, as @FILE, or as - to read them

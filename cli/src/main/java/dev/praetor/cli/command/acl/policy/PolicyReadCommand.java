@@ -1,42 +1,35 @@
 package dev.praetor.cli.command.acl.policy;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.PolicyView;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl policy read}. */
-public final class PolicyReadCommand implements Command {
+public final class PolicyReadCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final PolicySelector selector = new PolicySelector(flags, "read", "Name of the policy to show.");
     private final AclOutput output = new AclOutput(flags, PolicyCreateCommand.META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, rest -> selector.requireOne(), this::read);
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
+        selector.requireOne();
     }
 
-    private void read(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.print(agent, selector.isByName() ? byName(agent) : byId(agent), new PolicyView());
     }
 
     private Map<String, @Nullable Object> byName(AclAgent agent) throws AclFailure {
         String name = selector.name().get();
-        Map<String, @Nullable Object> policy = selector.find(agent, "Error reading policy \"name:" + name + "\"");
-        if (policy == null) {
-            throw new AclFailure("Error policy not found: " + name);
-        }
-        return policy;
+        return selector.byName(agent, "Error reading policy \"name:" + name + "\"", "Error policy not found: ");
     }
 
     private Map<String, @Nullable Object> byId(AclAgent agent) throws AclFailure {
@@ -46,7 +39,7 @@ public final class PolicyReadCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl policy read [options] POLICY
 
               Shows a policy and its rules. Select it by -name, or by -id with the ID or a

@@ -48,17 +48,14 @@ final class PolicySelector {
         if (!isByName()) {
             return AclKind.POLICY.resolveId(agent, id.get(), failure);
         }
-        Map<String, @Nullable Object> policy = find(agent, failure);
-        if (policy == null) {
-            throw new AclFailure(failure + ": No such policy with name: " + name.get());
-        }
-        return Fields.text(policy, "ID");
+        return Fields.text(byName(agent, failure, failure + ": No such policy with name: "), "ID");
     }
 
-    /** Looks up the policy by {@code -name}. Returns null if it does not exist. */
-    @Nullable
-    Map<String, @Nullable Object> find(AclAgent agent, String failure) throws AclFailure {
-        return agent.find(
-                new Target(PATH + "name/", name.get()), failure + ": Failed to find policy with name " + name.get());
+    /** Looks up the policy by {@code -name}, which is appended to the message {@code notFound}. */
+    Map<String, @Nullable Object> byName(AclAgent agent, String failure, String notFound) throws AclFailure {
+        return agent.require(
+                new Target(PATH + "name/", name.get()),
+                failure + ": Failed to find policy with name " + name.get(),
+                notFound + name.get());
     }
 }

@@ -1,14 +1,12 @@
 package dev.praetor.cli.command.acl.policy;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.PolicyView;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
@@ -18,9 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl policy update}. */
-public final class PolicyUpdateCommand implements Command {
+public final class PolicyUpdateCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final PolicySelector selector =
             new PolicySelector(flags, "update", "Name of the policy to update, or its new name if -id is given.");
     private final Setting<String> description = flags.string("description", "", "Policy description.");
@@ -29,14 +26,14 @@ public final class PolicyUpdateCommand implements Command {
     private final Setting<Boolean> noMerge = flags.bool(
             "no-merge", "Replaces the whole policy instead of merging. Omitted fields are cleared; the ID is kept.");
     private final AclOutput output = new AclOutput(flags, PolicyCreateCommand.META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, rest -> selector.requireOne(), this::update);
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
+        selector.requireOne();
     }
 
-    private void update(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         String id = selector.id(agent);
         Map<String, @Nullable Object> changes = changes(agent);
@@ -77,7 +74,7 @@ public final class PolicyUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl policy update [options]
 
               Updates the policy selected by -id or by its current -name. Fields that you

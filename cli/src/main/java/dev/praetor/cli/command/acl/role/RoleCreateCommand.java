@@ -1,14 +1,13 @@
 package dev.praetor.cli.command.acl.role;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
+import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.RoleView;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.LinkedHashMap;
@@ -17,23 +16,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl role create}. */
-public final class RoleCreateCommand implements Command {
+public final class RoleCreateCommand extends AclCommand {
 
     static final String META = "Also shows the role's hash and Raft indexes.";
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> name = flags.string("name", "", "Name of the role. Required.");
     private final Setting<String> description = flags.string("description", "", "Description of the role.");
-    private final GrantFlags grants = GrantFlags.ofRole(flags);
+    private final GrantFlags grants = new GrantFlags(flags, AclKind.ROLE);
     private final AclOutput output = new AclOutput(flags, META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::check, this::create);
-    }
-
-    private void check(List<String> arguments) throws AclFailure {
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
         AclFailure.requireFlag("name", name.get());
         if (!grants.anyGiven()) {
             throw new AclFailure("Cannot create a role without specifying -policy-name, -policy-id, -service-identity,"
@@ -41,7 +34,8 @@ public final class RoleCreateCommand implements Command {
         }
     }
 
-    private void create(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         Map<String, @Nullable Object> role = new LinkedHashMap<>();
         role.put("Name", name.get());
@@ -52,7 +46,7 @@ public final class RoleCreateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl role create -name NAME [options]
 
               Creates an ACL role. Every token with the role gets the role's policies and

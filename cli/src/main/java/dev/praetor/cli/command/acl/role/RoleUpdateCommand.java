@@ -1,9 +1,8 @@
 package dev.praetor.cli.command.acl.role;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.command.acl.AclOutput;
@@ -12,7 +11,6 @@ import dev.praetor.cli.command.acl.Identities;
 import dev.praetor.cli.command.acl.LinkFlags;
 import dev.praetor.cli.command.acl.RoleView;
 import dev.praetor.cli.command.acl.TemplateChanges;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -23,49 +21,34 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl role update}. */
-public final class RoleUpdateCommand implements Command {
+public final class RoleUpdateCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> id = flags.string("id", "", "ID of the role to update. A unique prefix is accepted.");
     private final Setting<String> name = flags.string("name", "", "New name of the role.");
     private final Setting<String> description = flags.string("description", "", "Description of the role.");
     private final LinkFlags policies = GrantFlags.links(flags, "role", AclKind.POLICY);
     private final Setting<List<String>> services = GrantFlags.services(flags, "role");
     private final Setting<List<String>> nodes = GrantFlags.nodes(flags, "role");
-    private final TemplateChanges templates = new TemplateChanges(
-            flags,
-            new TemplateChanges.Usages(
-                    "Templated policy to add to the role's current ones. Set its variables with -var.",
-                    "Like `-append-templated-policy`, but reads the policies and their variables from a file.",
-                    "Templated policy that replaces the role's current ones. Set its variables with -var.",
-                    "Like `-replace-templated-policy`, but reads the policies and their variables from a file.",
-                    "-append-templated-policy or -replace-templated-policy flag",
-                    ""));
+    private final TemplateChanges templates = new TemplateChanges(flags, AclKind.ROLE);
     private final Setting<Boolean> noMerge = flags.bool(
             "no-merge", "Replaces the whole role instead of merging. Omitted fields are cleared; the ID is kept.");
     private final AclOutput output = new AclOutput(flags, RoleCreateCommand.META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::check, this::update);
-    }
-
-    private void check(List<String> arguments) throws AclFailure {
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
         if (id.get().isEmpty()) {
             throw new AclFailure("Cannot update a role without specifying the -id parameter");
         }
     }
 
-    private void update(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         templates.check();
         String fullId = AclKind.ROLE.resolveId(agent, id.get(), "Error determining role ID");
         Target target = new Target("/v1/acl/role/", fullId);
-        Map<String, @Nullable Object> current = agent.find(target, "Error when retrieving current role");
-        if (current == null) {
-            throw new AclFailure("Role not found with ID \"" + fullId + "\"");
-        }
+        Map<String, @Nullable Object> current = agent.require(
+                target, "Error when retrieving current role", "Role not found with ID \"" + fullId + "\"");
         Map<String, @Nullable Object> role = applyChanges(noMerge.get() ? Map.of() : current, agent);
         role.put("ID", fullId);
         output.print(agent, agent.write(target, role, "Error updating role \"" + fullId + "\""), new RoleView());
@@ -92,12 +75,9 @@ public final class RoleUpdateCommand implements Command {
             throws AclFailure {
         List<Map<String, @Nullable Object>> all = new ArrayList<>(Fields.objects(current.get("ServiceIdentities")));
         for (Map<String, @Nullable Object> added : Identities.services(services.get())) {
-            int index = 0;
-            while (index < all.size()
-                    && !Fields.text(all.get(index), "ServiceName").equals(Fields.text(added, "ServiceName"))) {
-                index++;
-            }
-            if (index < all.size()) {
+            int index =
+                    all.stream().map(each -> each.get("ServiceName")).toList().indexOf(added.get("ServiceName"));
+            if (index >= 0) {
                 all.set(index, added);
             } else {
                 all.add(added);
@@ -116,7 +96,7 @@ public final class RoleUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl role update [options]
 
               Updates the role selected by -id. The given policies and identities are added

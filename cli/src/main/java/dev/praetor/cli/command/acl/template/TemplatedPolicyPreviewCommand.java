@@ -1,15 +1,13 @@
 package dev.praetor.cli.command.acl.template;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.PolicyView;
 import dev.praetor.cli.command.acl.TemplatedPolicies;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -19,29 +17,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl templated-policy preview}. */
-public final class TemplatedPolicyPreviewCommand implements Command {
+public final class TemplatedPolicyPreviewCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> name =
             flags.string("name", "", "Templated policy to render. Set its variables with -var.");
     private final Setting<String> file =
             flags.string("file", "", "HCL or JSON file that contains one templated policy and its variables.");
     private final Setting<List<String>> variables = GrantFlags.variables(flags, "-name flag");
     private final AclOutput output = new AclOutput(flags);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::check, this::show);
-    }
-
-    private void check(List<String> arguments) throws AclFailure {
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
         if (name.get().isEmpty() && file.get().isEmpty()) {
             throw new AclFailure("Cannot preview a templated policy without specifying -name or -file");
         }
     }
 
-    private void show(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         List<Map<String, @Nullable Object>> selected = new ArrayList<>();
         if (!name.get().isEmpty()) {
             selected.add(TemplatedPolicies.of(name.get(), variables.get()));
@@ -65,7 +58,7 @@ public final class TemplatedPolicyPreviewCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl templated-policy preview [options]
 
               Shows the policy that a templated policy generates for the given variables.

@@ -1,11 +1,9 @@
 package dev.praetor.cli.command.acl.template;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -14,26 +12,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl templated-policy read}. */
-public final class TemplatedPolicyReadCommand implements Command {
+public final class TemplatedPolicyReadCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final Setting<String> name = flags.string("name", "", "Name of the templated policy to show.");
     private final Setting<Boolean> meta = flags.bool("meta", "Also shows the variable schema and the raw template.");
     private final TemplateOutput output = new TemplateOutput(flags);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::check, this::read);
-    }
-
-    private void check(List<String> arguments) throws AclFailure {
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
         if (name.get().isEmpty()) {
             throw new AclFailure("Must specify the -name parameter");
         }
     }
 
-    private void read(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         Map<String, @Nullable Object> template = agent.read(
                 new Target("/v1/acl/templated-policy/name/" + name.get()),
                 "Error reading templated policy \"" + name.get() + "\"");
@@ -73,7 +66,7 @@ public final class TemplatedPolicyReadCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl templated-policy read [options] TEMPLATED_POLICY
 
               Shows the description, variables and a usage example of the templated policy

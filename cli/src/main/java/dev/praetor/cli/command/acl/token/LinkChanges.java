@@ -21,23 +21,15 @@ final class LinkChanges {
     private final LinkFlags appended;
     private final Setting<Boolean> merge;
 
-    /**
-     * Declares the flags in {@code flags}.
-     *
-     * @param addedId the start of the description of the flag that appends by ID
-     */
-    LinkChanges(FlagSet flags, AclKind kind, String plural, String addedId) {
+    /** Declares the flags in {@code flags}. */
+    LinkChanges(FlagSet flags, AclKind kind, String plural) {
         this.noun = kind.noun();
         this.plural = plural;
         String replaceUsage = " of a " + noun + " that replaces the token's current " + plural + ". May be repeated.";
-        String appendUsage = ", keeping its current " + plural + ". May be repeated.";
+        String appendUsage =
+                " of a " + noun + " to grant the token, keeping its current " + plural + ". May be repeated.";
         replacement = new LinkFlags(flags, kind, "", "ID" + replaceUsage, "Name" + replaceUsage);
-        appended = new LinkFlags(
-                flags,
-                kind,
-                "append-",
-                addedId + appendUsage,
-                "Name of a " + noun + " to grant the token" + appendUsage);
+        appended = new LinkFlags(flags, kind, "append-", "ID" + appendUsage, "Name" + appendUsage);
         merge = flags.bool(
                 "merge-" + plural, "Deprecated. Use -append-" + noun + "-id or -append-" + noun + "-name instead.");
         flags.deprecated("merge-" + plural);

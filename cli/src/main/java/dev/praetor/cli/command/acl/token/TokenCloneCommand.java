@@ -1,41 +1,34 @@
 package dev.praetor.cli.command.acl.token;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.TokenView;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
 
 /** {@code acl token clone}. */
-public final class TokenCloneCommand implements Command {
+public final class TokenCloneCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final AccessorFlags accessor =
             new AccessorFlags(flags, "clone", " Use 'anonymous' for the anonymous token.");
     private final Setting<String> description = flags.string("description", "", "Description of the new token.");
     private final AclOutput output = new AclOutput(flags);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(
-                arguments,
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
+        accessor.requireOne(
                 terminal,
-                rest -> accessor.requireOne(
-                        terminal,
-                        "Cannot update a token without specifying the -accessor-id parameter",
-                        "The -id parameter is deprecated. Use the -accessor-id parameter instead."),
-                this::cloneToken);
+                "Cannot update a token without specifying the -accessor-id parameter",
+                "The -id parameter is deprecated. Use the -accessor-id parameter instead.");
     }
 
-    private void cloneToken(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         String id = accessor.id(agent, "Error determining token Accessor ID");
         output.print(
@@ -49,7 +42,7 @@ public final class TokenCloneCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl token clone [options]
 
               Creates a token with the same permissions as an existing one, but with a new

@@ -1,36 +1,26 @@
 package dev.praetor.cli.command.acl.token;
 
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.ExpandedTokenView;
 import dev.praetor.cli.command.acl.TokenView;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
-import java.util.List;
 
 /** {@code acl token read}. */
-public final class TokenReadCommand implements Command {
+public final class TokenReadCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final AccessorFlags accessor = new AccessorFlags(flags, "read", "");
     private final Setting<Boolean> self =
             flags.bool("self", "Shows the token that this command authenticates with. Replaces -accessor-id.");
     private final Setting<Boolean> expanded =
             flags.bool("expanded", "Also shows the rules of the token's policies, roles and identities.");
     private final AclOutput output = new AclOutput(flags, "Also shows the token's hash and Raft indexes.");
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
-    @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(arguments, terminal, this::read);
-    }
-
-    private void check(Terminal terminal) throws AclFailure {
+    private void requireSelection(Terminal terminal) throws AclFailure {
         if (self.get() && expanded.get()) {
             throw new AclFailure(
                     "Cannot use both -expanded and -self. Instead, use -expanded and -accessor-id=<accessor id>.");
@@ -43,8 +33,9 @@ public final class TokenReadCommand implements Command {
         }
     }
 
-    private void read(AclAgent agent) throws AclFailure {
-        check(agent.terminal());
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
+        requireSelection(agent.terminal());
         if (self.get()) {
             output.print(agent, agent.read(AccessorFlags.target("self"), "Error reading token"), new TokenView());
             return;
@@ -62,7 +53,7 @@ public final class TokenReadCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl token read [options] -accessor-id TOKENID
 
               Shows an ACL token, including its secret. The accessor ID can be a unique

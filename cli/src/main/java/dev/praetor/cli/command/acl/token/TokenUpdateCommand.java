@@ -1,8 +1,7 @@
 package dev.praetor.cli.command.acl.token;
 
-import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.acl.AclAgent;
-import dev.praetor.cli.command.acl.AclCommandRunner;
+import dev.praetor.cli.command.acl.AclCommand;
 import dev.praetor.cli.command.acl.AclFailure;
 import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.command.acl.AclOutput;
@@ -10,7 +9,6 @@ import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.Identities;
 import dev.praetor.cli.command.acl.TemplateChanges;
 import dev.praetor.cli.command.acl.TokenView;
-import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
@@ -20,43 +18,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code acl token update}. */
-public final class TokenUpdateCommand implements Command {
+public final class TokenUpdateCommand extends AclCommand {
 
-    private final FlagSet flags = new FlagSet();
     private final AccessorFlags accessor = new AccessorFlags(flags, "update", "");
     private final Setting<String> description = flags.string("description", "", "Description of the token.");
-    private final LinkChanges policies =
-            new LinkChanges(flags, AclKind.POLICY, "policies", "ID of a policy to grant the token");
-    private final LinkChanges roles = new LinkChanges(flags, AclKind.ROLE, "roles", "ID of a role to grant the token");
+    private final LinkChanges policies = new LinkChanges(flags, AclKind.POLICY, "policies");
+    private final LinkChanges roles = new LinkChanges(flags, AclKind.ROLE, "roles");
     private final IdentityChanges services = new IdentityChanges(
             flags, "service", Identities::services, GrantFlags.services(flags, "token"), Identities.SERVICE_USAGE);
     private final IdentityChanges nodes = new IdentityChanges(
             flags, "node", Identities::nodes, GrantFlags.nodes(flags, "token"), Identities.NODE_USAGE);
-    private final TemplateChanges templates = new TemplateChanges(
-            flags,
-            new TemplateChanges.Usages(
-                    "Templated policy to add to the token's current ones. Set its variables with -var.",
-                    "Like `-append-templated-policy`, but reads the policies and their variables from a file.",
-                    "Templated policy that replaces the token's current ones. Set its variables with -var.",
-                    "Like `-replace-templated-policy`, but reads the policies and their variables from a file.",
-                    "-append-templated-policy or -replace-templated-policy flag",
-                    "-"));
+    private final TemplateChanges templates = new TemplateChanges(flags, AclKind.TOKEN);
     private final AclOutput output = new AclOutput(flags, TokenCreateCommand.META);
-    private final AclCommandRunner runner = new AclCommandRunner(flags);
 
     @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return runner.run(
-                arguments,
+    protected void check(List<String> arguments, Terminal terminal) throws AclFailure {
+        accessor.requireOne(
                 terminal,
-                rest -> accessor.requireOne(
-                        terminal,
-                        "Cannot update a token without specifying the -accessor-id parameter",
-                        "Use the -accessor-id parameter to specify token by Accessor ID"),
-                this::update);
+                "Cannot update a token without specifying the -accessor-id parameter",
+                "Use the -accessor-id parameter to specify token by Accessor ID");
     }
 
-    private void update(AclAgent agent) throws AclFailure {
+    @Override
+    protected void execute(AclAgent agent) throws AclFailure {
         output.requireKnownFormat();
         policies.check();
         roles.check();
@@ -80,7 +64,7 @@ public final class TokenUpdateCommand implements Command {
 
     @Override
     public String help() {
-        return runner.help("""
+        return requests.help("""
             Usage: praetor acl token update [options]
 
               Updates an ACL token. The -append flags add to the token's current grants, and

@@ -5,15 +5,13 @@ import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.start.Logs;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.client.ClientFlags;
-import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.command.connect.envoy.ProxyRegistration;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
-import dev.praetor.cli.format.Help;
 import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
@@ -47,15 +45,15 @@ public final class ProxyCommand implements Command {
     private final Setting<Boolean> logJson = own.bool("log-json", "Prints each log line as a JSON object.");
     private final Setting<String> pprofAddress =
             own.string("pprof-addr", "", "Has no effect; accepted for compatibility.");
-    private final ClientFlags client = new ClientFlags();
+    private final ScopedRequests requests = ScopedRequests.forAgent(own);
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
-        List<String> rest = CommandSetup.parse(arguments, own.and(client.flags()), terminal);
+        List<String> rest = requests.parse(arguments, terminal);
         if (!rest.isEmpty()) {
             return fail(terminal, "Should have no non-flag arguments.");
         }
-        ConsulClient agent = CommandSetup.connect(client, "==> Error connecting to Consul agent", terminal);
+        ConsulClient agent = requests.connect("==> Error connecting to Consul agent", terminal);
         Settings logging = Settings.DEFAULTS.with(LogKeys.LEVEL, logLevel.get()).with(LogKeys.JSON, logJson.get());
         try (Logs logs = Logs.open(logging, "consul", terminal.rawOut())) {
             terminal.out().println("==> Consul Connect proxy starting...");
@@ -157,7 +155,7 @@ public final class ProxyCommand implements Command {
 
     @Override
     public String help() {
-        return Help.of("""
+        return requests.help("""
             Usage: praetor connect proxy [options]
 
               Runs a TCP proxy that adds mutual TLS and intentions to a service. It is meant
@@ -172,6 +170,6 @@ public final class ProxyCommand implements Command {
                   $ praetor connect proxy -service web -upstream db:8181
 
               The token needs service:write on the service.\
-            """, client.flags(), own);
+            """);
     }
 }
