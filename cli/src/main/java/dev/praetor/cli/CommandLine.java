@@ -14,6 +14,9 @@ public final class CommandLine {
 
     private static final int UNKNOWN_COMMAND = 127;
 
+    /** A Consul command that gets a different error from unknown ones. */
+    private static final String UNIMPLEMENTED = "resource";
+
     private CommandLine() {}
 
     /** Runs a command line (without the program name) and returns the exit code. */
@@ -41,10 +44,9 @@ public final class CommandLine {
             return UNKNOWN_COMMAND;
         }
         String name = CommandNames.longestMatch(arguments.subList(first, arguments.size()));
-        String missing = UnimplementedCommands.find(arguments.subList(first, arguments.size()));
-        if (!missing.isEmpty()) {
-            terminal.error().println("Praetor does not implement the Consul command \"" + missing + "\" yet.");
-            return name.isEmpty() ? UNKNOWN_COMMAND : 1;
+        if (arguments.get(first).equals(UNIMPLEMENTED)) {
+            terminal.error().println("Praetor does not implement the Consul command \"" + UNIMPLEMENTED + "\" yet.");
+            return UNKNOWN_COMMAND;
         }
         if (name.isEmpty() || leadingFlags.contains("--")) {
             terminal.error().println(CommandNames.list());

@@ -1,5 +1,7 @@
 package dev.praetor.cli.client;
 
+import dev.praetor.base.go.GoNumbers;
+import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.text.TextDecoder;
@@ -111,26 +113,21 @@ public final class ClientFlags {
 
     /** Returns the ACL token, or the empty string. */
     public String token(Terminal terminal) throws ClientException {
-        if (!tokenFile.get().isEmpty()) {
-            String content = tokenFrom(tokenFile.get(), terminal);
-            if (!content.isEmpty()) {
-                return content;
-            }
+        String secret = tokenFrom(tokenFile.get(), terminal);
+        if (!secret.isEmpty()) {
+            return secret;
         }
         if (!token.get().isEmpty()) {
             return token.get().strip();
         }
-        String file = terminal.variable("CONSUL_HTTP_TOKEN_FILE");
-        if (!file.isEmpty()) {
-            String content = tokenFrom(file, terminal);
-            if (!content.isEmpty()) {
-                return content;
-            }
-        }
-        return terminal.variable("CONSUL_HTTP_TOKEN");
+        secret = tokenFrom(terminal.variable("CONSUL_HTTP_TOKEN_FILE"), terminal);
+        return secret.isEmpty() ? terminal.variable("CONSUL_HTTP_TOKEN") : secret;
     }
 
     private static String tokenFrom(String file, Terminal terminal) throws ClientException {
+        if (file.isEmpty()) {
+            return "";
+        }
         String content = read(file);
         if (content.isEmpty()) {
             terminal.error().println("Warning: the token file " + GoQuote.quote(file) + " is empty and is ignored");
@@ -156,20 +153,15 @@ public final class ClientFlags {
 
     private static boolean boolEnv(Terminal terminal, String variable, boolean defaultValue) {
         String text = terminal.variable(variable);
-        return switch (text) {
-            case "" -> defaultValue;
-            case "1", "t", "T", "true", "TRUE", "True" -> true;
-            case "0", "f", "F", "false", "FALSE", "False" -> false;
-            default -> {
-                String warning = LogLine.now(
-                        "WARN",
-                        "consul-api: could not parse " + variable,
-                        "strconv.ParseBool: parsing " + GoQuote.quote(text) + ": invalid syntax");
-                // Consul parses these variables twice and prints the warning twice (cli.md 1.2).
-                terminal.error().println(warning);
-                terminal.error().println(warning);
-                yield defaultValue;
-            }
-        };
+        try {
+            return text.isEmpty() ? defaultValue : GoNumbers.parseBool(text);
+        } catch (GoParseException e) {
+            String warning =
+                    LogLine.now("WARN", "consul-api: could not parse " + variable, String.valueOf(e.getMessage()));
+            // Consul parses these variables twice and prints the warning twice (cli.md 1.2).
+            terminal.error().println(warning);
+            terminal.error().println(warning);
+            return defaultValue;
+        }
     }
 }

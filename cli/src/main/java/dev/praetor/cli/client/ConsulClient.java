@@ -59,6 +59,10 @@ public final class ConsulClient {
         return send("PUT", target, body, null);
     }
 
+    public AgentResponse put(Target target) throws ClientException {
+        return put(target, new byte[0]);
+    }
+
     /** Streams the request body without buffering all of it. */
     public AgentResponse put(Target target, InputStream body) throws ClientException {
         WebRequest request = request("PUT", target, new byte[0]);

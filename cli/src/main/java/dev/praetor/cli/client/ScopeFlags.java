@@ -47,7 +47,7 @@ public final class ScopeFlags {
 
     /** Adds the datacenter to a request, if one was given. */
     public Target datacenter(Target target) {
-        return datacenter.get().isEmpty() ? target : target.with("dc", datacenter.get());
+        return target.withIfSet("dc", datacenter.get());
     }
 
     /** Adds the datacenter, namespace, partition and {@code -stale} to a request. */
@@ -60,15 +60,8 @@ public final class ScopeFlags {
 
     /** Adds the datacenter, namespace and partition to a request, but not {@code -stale}. */
     public Target applyScope(Target target, Terminal terminal) {
-        datacenter(target);
         String ns = namespace.get().isEmpty() ? terminal.variable("CONSUL_NAMESPACE") : namespace.get();
-        if (!ns.isEmpty()) {
-            target.with("ns", ns);
-        }
         String ap = partition.get().isEmpty() ? terminal.variable("CONSUL_PARTITION") : partition.get();
-        if (!ap.isEmpty()) {
-            target.with("partition", ap);
-        }
-        return target;
+        return datacenter(target).withIfSet("ns", ns).withIfSet("partition", ap);
     }
 }

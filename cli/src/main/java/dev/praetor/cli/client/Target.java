@@ -48,6 +48,11 @@ public final class Target {
         return this;
     }
 
+    /** Sets a parameter unless its value is empty. */
+    public Target withIfSet(String name, String value) {
+        return value.isEmpty() ? this : with(name, value);
+    }
+
     /** Adds another value for a parameter. */
     public Target add(String name, String value) {
         query.computeIfAbsent(name, key -> new ArrayList<>()).add(value);

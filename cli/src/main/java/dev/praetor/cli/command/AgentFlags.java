@@ -26,10 +26,11 @@ final class AgentFlags {
     private final FlagSet flags = new FlagSet();
     private final List<Scalar> scalars = new ArrayList<>();
     private final List<ListFlag> lists = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
     private final Setting<Boolean> dev =
             flags.boolValue("dev", "Runs an in-memory server for development. Nothing is saved to disk.");
-    private final PathList paths = new PathList();
+    /** Configuration files and directories, in command-line order. */
+    private final List<String> paths = new ArrayList<>();
+
     private final Setting<String> format = flags.string(
             "config-format", "", "Parses all configuration files as hcl or json, regardless of their extensions.");
     private final Setting<List<String>> fragments = flags.list("hcl", "Inline configuration in HCL. May be repeated.");
@@ -42,18 +43,12 @@ final class AgentFlags {
     /** A repeatable flag that appends to a list. */
     private record ListFlag(Key<List<String>> key, Setting<List<String>> setting, String deprecatedName) {}
 
-    /** Keeps configuration files and directories in command-line order. */
-    private static final class PathList {
-
-        private final List<String> all = new ArrayList<>();
-    }
-
     AgentFlags() {
-        flags.each("config-file", "Configuration file to load. May be repeated.", paths.all::add);
+        flags.each("config-file", "Configuration file to load. May be repeated.", paths::add);
         flags.each(
                 "config-dir",
                 "Directory of .json and .hcl configuration files, loaded in name order. May be repeated.",
-                paths.all::add);
+                paths::add);
         stringFlags();
         boolFlags();
         numberFlags();
@@ -189,6 +184,7 @@ final class AgentFlags {
 
     /** Converts the parsed flags to configuration sources. */
     ConfigSources sources(String hostName) {
+        List<String> warnings = new ArrayList<>();
         Map<String, Object> listTree = new LinkedHashMap<>();
         for (ListFlag each : lists) {
             if (each.setting().isGiven()) {
@@ -216,7 +212,7 @@ final class AgentFlags {
                 dev.get(),
                 listTree,
                 scalarTree,
-                List.copyOf(paths.all),
+                List.copyOf(paths),
                 format.get(),
                 fragments.get(),
                 List.copyOf(warnings),

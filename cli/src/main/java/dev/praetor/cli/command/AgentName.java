@@ -1,22 +1,26 @@
 package dev.praetor.cli.command;
 
 import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.Fields;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import dev.praetor.cli.terminal.Terminal;
 
-/**
- * Fetches the agent's node name. Some commands do this first so that an unreachable agent gets its own error message.
- */
+/** Reads the name of the agent's node. */
 public final class AgentName {
 
     private AgentName() {}
 
-    public static String of(ConsulClient agent) throws ClientException {
-        Map<String, @Nullable Object> self =
-                Fields.object(agent.get(new Target("/v1/agent/self")).json());
-        return Fields.text(Fields.object(self.get("Config")), "NodeName");
+    /** Aborts the command on an error. Commands call this first, so that an unreachable agent gets its own message. */
+    public static String of(ConsulClient agent, Terminal terminal) {
+        try {
+            return Fields.text(
+                    Fields.object(
+                            agent.get(new Target("/v1/agent/self")).object().get("Config")),
+                    "NodeName");
+        } catch (ClientException e) {
+            throw CommandSetup.abort(terminal, "Error querying Consul agent: " + e.getMessage());
+        }
     }
 }

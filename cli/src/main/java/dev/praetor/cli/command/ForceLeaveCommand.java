@@ -32,7 +32,7 @@ public final class ForceLeaveCommand implements Command {
             target.with("wan", "1");
         }
         try {
-            agent.put(target, new byte[0]).requireSuccess();
+            agent.put(target).requireSuccess();
             return 0;
         } catch (ClientException e) {
             return terminal.fail("Error force leaving: " + e.getMessage());

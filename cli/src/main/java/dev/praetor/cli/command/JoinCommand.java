@@ -30,7 +30,7 @@ public final class JoinCommand implements Command {
                 target.with("wan", "1");
             }
             try {
-                agent.put(target, new byte[0]).requireSuccess();
+                agent.put(target).requireSuccess();
                 joined++;
             } catch (ClientException e) {
                 terminal.error().println("Error joining address '" + address + "': " + e.getMessage());

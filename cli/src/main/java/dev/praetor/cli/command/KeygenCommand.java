@@ -16,10 +16,14 @@ public final class KeygenCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         CommandSetup.parse(arguments, new FlagSet(), terminal);
+        terminal.out().println(newKey());
+        return 0;
+    }
+
+    public static String newKey() {
         byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
-        terminal.out().println(Base64.getEncoder().encodeToString(key));
-        return 0;
+        return Base64.getEncoder().encodeToString(key);
     }
 
     @Override

@@ -1,14 +1,13 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.base.json.JsonText;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.terminal.Terminal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -52,7 +51,7 @@ public final class KeyringCommand implements Command {
         terminal.out().println(action.progressMessage());
         try {
             if (action.isList()) {
-                print(Fields.objects(agent.get(target()).json()), action.detail(), terminal);
+                print(agent.get(target()).objects(), action.detail(), terminal);
             } else {
                 change(agent, action, requested.getOrDefault(action, ""));
             }
@@ -70,16 +69,10 @@ public final class KeyringCommand implements Command {
         if (listPrimary.get()) {
             requested.put(KeyringAction.LIST_PRIMARY, "");
         }
-        putIfSet(requested, KeyringAction.INSTALL, install);
-        putIfSet(requested, KeyringAction.USE, use);
-        putIfSet(requested, KeyringAction.REMOVE, remove);
+        Fields.putIfSet(requested, KeyringAction.INSTALL, install.get());
+        Fields.putIfSet(requested, KeyringAction.USE, use.get());
+        Fields.putIfSet(requested, KeyringAction.REMOVE, remove.get());
         return requested;
-    }
-
-    private static void putIfSet(Map<KeyringAction, String> requested, KeyringAction action, Setting<String> key) {
-        if (!key.get().isEmpty()) {
-            requested.put(action, key.get());
-        }
     }
 
     private @Nullable String validate(Map<KeyringAction, String> requested) {
@@ -104,23 +97,16 @@ public final class KeyringCommand implements Command {
     }
 
     private void change(ConsulClient agent, KeyringAction action, String key) throws ClientException {
-        StringBuilder body = new StringBuilder("{\"Key\":");
-        JsonText.quote(body, key);
-        byte[] bytes = body.append('}').toString().getBytes(StandardCharsets.UTF_8);
-        agent.send(action.detail(), target(), bytes).requireSuccess();
+        agent.send(action.detail(), target(), IndentedJson.compact(Map.of("Key", key)))
+                .requireSuccess();
     }
 
     private static void print(List<Map<String, @Nullable Object>> pools, String keys, Terminal terminal) {
         for (Map<String, @Nullable Object> pool : pools) {
-            boolean wan = Boolean.TRUE.equals(pool.get("WAN"));
             String segment = Fields.text(pool, "Segment");
+            String lan = Fields.text(pool, "Datacenter") + " (LAN)" + (segment.isEmpty() ? "" : " [" + segment + "]");
             terminal.out().println();
-            terminal.out()
-                    .println(
-                            wan
-                                    ? "WAN:"
-                                    : Fields.text(pool, "Datacenter") + " (LAN)"
-                                            + (segment.isEmpty() ? "" : " [" + segment + "]") + ":");
+            terminal.out().println(Fields.flag(pool, "WAN") ? "WAN:" : lan + ":");
             Map<String, @Nullable Object> counts = Fields.object(pool.get(keys));
             for (String key : new TreeMap<>(counts).keySet()) {
                 terminal.out()

@@ -21,7 +21,7 @@ public final class LeaveCommand implements Command {
         }
         ConsulClient agent = requests.connect(terminal);
         try {
-            agent.put(requests.read("/v1/agent/leave", terminal), new byte[0]).requireSuccess();
+            agent.put(requests.read("/v1/agent/leave", terminal)).requireSuccess();
         } catch (ClientException e) {
             return terminal.fail("Error leaving: " + e.getMessage());
         }

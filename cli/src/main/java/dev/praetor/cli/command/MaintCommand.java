@@ -60,7 +60,7 @@ public final class MaintCommand implements Command {
         }
         String subject = wholeNode ? "node" : "service";
         try {
-            agent.put(target, new byte[0]).requireSuccess();
+            agent.put(target).requireSuccess();
         } catch (ClientException e) {
             return terminal.fail("Error " + (enable.get() ? "enabling" : "disabling") + " " + subject + " maintenance: "
                     + e.getMessage());
@@ -71,16 +71,11 @@ public final class MaintCommand implements Command {
     }
 
     private int list(ConsulClient agent, Terminal terminal) {
-        String node;
-        try {
-            node = AgentName.of(agent);
-        } catch (ClientException e) {
-            return terminal.fail("Error querying Consul agent: " + e.getMessage());
-        }
+        String node = AgentName.of(agent, terminal);
         Map<String, @Nullable Object> checks;
         try {
-            checks = new TreeMap<>(Fields.object(
-                    agent.get(requests.target("/v1/agent/checks", terminal)).json()));
+            checks = new TreeMap<>(
+                    agent.get(requests.target("/v1/agent/checks", terminal)).object());
         } catch (ClientException e) {
             return terminal.fail("Error getting checks: " + e.getMessage());
         }

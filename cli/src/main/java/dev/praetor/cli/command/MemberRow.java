@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,9 +73,8 @@ record MemberRow(String name, String address, String status, Map<String, String>
         Map<String, String> all = new TreeMap<>(tags);
         all.put("ap", partition());
         all.put("segment", segment());
-        StringBuilder out = new StringBuilder();
-        all.forEach((key, value) ->
-                out.append(out.isEmpty() ? "" : ",").append(key).append('=').append(value));
-        return out.toString();
+        return all.entrySet().stream()
+                .map(tag -> tag.getKey() + "=" + tag.getValue())
+                .collect(Collectors.joining(","));
     }
 }

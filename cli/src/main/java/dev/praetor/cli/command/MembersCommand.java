@@ -7,7 +7,6 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
-import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.SplitClusterWarning;
 import dev.praetor.cli.format.Table;
 import dev.praetor.cli.terminal.Terminal;
@@ -49,14 +48,12 @@ public final class MembersCommand implements Command {
         if (wan.get()) {
             target.with("wan", "1");
         }
-        if (!filter.get().isEmpty()) {
-            target.with("filter", filter.get());
-        }
+        target.withIfSet("filter", filter.get());
         List<MemberRow> members = new ArrayList<>();
         AgentResponse response;
         try {
             response = agent.get(target);
-            for (Map<String, @Nullable Object> member : Fields.objects(response.json())) {
+            for (Map<String, @Nullable Object> member : response.objects()) {
                 members.add(MemberRow.of(member));
             }
         } catch (ClientException e) {

@@ -47,15 +47,8 @@ public final class NodeFilter {
 
     /** Adds the filters to the request that fires the event. */
     public Target apply(Target target) {
-        addIfSet(target, "node", node);
-        addIfSet(target, "service", service);
-        addIfSet(target, "tag", tag);
-        return target;
-    }
-
-    private static void addIfSet(Target target, String parameter, Setting<String> setting) {
-        if (!setting.get().isEmpty()) {
-            target.with(parameter, setting.get());
-        }
+        return target.withIfSet("node", node.get())
+                .withIfSet("service", service.get())
+                .withIfSet("tag", tag.get());
     }
 }

@@ -18,8 +18,7 @@ public final class ReloadCommand implements Command {
         requests.parse(arguments, terminal);
         ConsulClient agent = requests.connect(terminal);
         try {
-            AgentResponse response =
-                    agent.put(new Target("/v1/agent/reload"), new byte[0]).requireSuccess();
+            AgentResponse response = agent.put(new Target("/v1/agent/reload")).requireSuccess();
             String warning = response.headers().get("x-praetor-warning");
             if (warning != null) {
                 terminal.error().println("Warning: " + warning);

@@ -1,13 +1,16 @@
 package dev.praetor.cli.command;
 
-import dev.praetor.base.json.JsonText;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.Fields;
-import java.nio.charset.StandardCharsets;
+import dev.praetor.cli.format.IndentedJson;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** A session that a background thread renews until it is closed. Create and close it on the same thread. */
@@ -37,7 +40,7 @@ public final class RenewedSession implements AutoCloseable {
      */
     public static RenewedSession create(ConsulClient agent, UnaryOperator<Target> scope, String name, String behavior)
             throws ClientException {
-        return create(agent, scope, name, behavior, "");
+        return create(agent, scope, name, behavior, Map.of());
     }
 
     /**
@@ -47,25 +50,18 @@ public final class RenewedSession implements AutoCloseable {
     public static RenewedSession createAt(
             ConsulClient agent, UnaryOperator<Target> scope, String node, String name, String behavior)
             throws ClientException {
-        StringBuilder fields = new StringBuilder(",\"Checks\":[],\"NodeChecks\":[],\"Node\":");
-        JsonText.quote(fields, node);
-        return create(agent, scope, name, behavior, fields.toString());
+        return create(agent, scope, name, behavior, Map.of("Checks", List.of(), "NodeChecks", List.of(), "Node", node));
     }
 
     private static RenewedSession create(
-            ConsulClient agent, UnaryOperator<Target> scope, String name, String behavior, String fields)
+            ConsulClient agent, UnaryOperator<Target> scope, String name, String behavior, Map<String, ?> fields)
             throws ClientException {
-        StringBuilder body = new StringBuilder("{\"Name\":");
-        JsonText.quote(body, name);
-        body.append(fields);
-        body.append(",\"TTL\":\"").append(TTL.toSeconds()).append("s\"");
-        if (!behavior.isEmpty()) {
-            body.append(",\"Behavior\":\"").append(behavior).append('"');
-        }
-        AgentResponse response = agent.put(
-                scope.apply(new Target("/v1/session/create")),
-                body.append('}').toString().getBytes(StandardCharsets.UTF_8));
-        return new RenewedSession(agent, scope, Fields.text(Fields.object(response.json()), "ID"));
+        Map<String, Object> body = new LinkedHashMap<>(Map.of("Name", name));
+        body.putAll(new TreeMap<>(fields));
+        body.put("TTL", TTL.toSeconds() + "s");
+        Fields.putIfSet(body, "Behavior", behavior);
+        AgentResponse response = agent.put(scope.apply(new Target("/v1/session/create")), IndentedJson.compact(body));
+        return new RenewedSession(agent, scope, Fields.text(response.object(), "ID"));
     }
 
     public String id() {
@@ -97,7 +93,7 @@ public final class RenewedSession implements AutoCloseable {
     }
 
     private AgentResponse send(String action) throws ClientException {
-        return agent.put(scope.apply(new Target("/v1/session/" + action + "/" + id)), new byte[0]);
+        return agent.put(scope.apply(new Target("/v1/session/" + action + "/" + id)));
     }
 
     /** Destroys the session, which releases or deletes the keys that it holds. */

@@ -71,7 +71,7 @@ public final class RttCommand implements Command {
     private String self(ConsulClient agent) throws ClientException {
         try {
             Map<String, @Nullable Object> self =
-                    Fields.object(agent.get(new Target("/v1/agent/self")).json());
+                    agent.get(new Target("/v1/agent/self")).object();
             Map<String, @Nullable Object> config = Fields.object(self.get("Config"));
             String name = Fields.text(config, "NodeName");
             return wan.get() ? name + "." + Fields.text(config, "Datacenter") : name;
@@ -89,7 +89,7 @@ public final class RttCommand implements Command {
         Map<String, Map<String, Coord>> areas = new HashMap<>();
         try {
             List<Map<String, @Nullable Object>> entries =
-                    Fields.objects(agent.get(new Target(path)).json());
+                    agent.get(new Target(path)).objects();
             for (Map<String, @Nullable Object> entry : entries) {
                 if (wan.get()) {
                     Map<String, Coord> area =

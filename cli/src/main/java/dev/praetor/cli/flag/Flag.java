@@ -1,5 +1,7 @@
 package dev.praetor.cli.flag;
 
+import java.util.function.Consumer;
+
 /**
  * The definition of a flag.
  *
@@ -7,13 +9,10 @@ package dev.praetor.cli.flag;
  * @param placeholder the value placeholder shown in help; empty for none
  * @param usage the description; a backquoted word in it becomes the placeholder
  * @param defaultText the text for {@code (default …)}; empty to omit it
+ * @param setter parses and stores a value, or throws {@code GoParseException} with the reason
  */
-record Flag(String name, boolean isBoolean, String placeholder, String usage, String defaultText, FlagValue value) {
-
-    /** Creates a flag that is boolean if {@code placeholder} is empty. */
-    Flag(String name, String placeholder, String usage, String defaultText, FlagValue value) {
-        this(name, placeholder.isEmpty(), placeholder, usage, defaultText, value);
-    }
+record Flag(
+        String name, boolean isBoolean, String placeholder, String usage, String defaultText, Consumer<String> setter) {
 
     /** Returns the text shown to users, with the default. */
     String description() {

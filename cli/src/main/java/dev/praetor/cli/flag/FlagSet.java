@@ -1,9 +1,9 @@
 package dev.praetor.cli.flag;
 
 import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.go.GoNumbers;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FlagSet {
 
-    private static final BigInteger TWO_TO_64 = BigInteger.ONE.shiftLeft(64);
+    private static final String PARSE_ERROR = "parse error";
 
     private final Map<String, Flag> flags = new TreeMap<>();
     private final Set<String> deprecated = new HashSet<>();
@@ -29,127 +31,58 @@ public final class FlagSet {
 
     /** Declares a boolean flag that defaults to false. */
     public Setting<Boolean> bool(String name, String usage) {
-        Setting<Boolean> setting = new Setting<>(false);
-        add(new Flag(name, true, placeholder(usage, ""), usage, "", text -> setting.set(parseBoolean(text))));
-        return setting;
+        return bool(name, false, usage);
     }
 
     public Setting<String> string(String name, String initial, String usage) {
-        Setting<String> setting = new Setting<>(initial);
-        add(new Flag(
-                name,
-                placeholder(usage, "string"),
-                usage,
-                initial.isEmpty() ? "" : GoQuote.quote(initial),
-                setting::set));
-        return setting;
+        return declare(name, "string", usage, initial, initial.isEmpty() ? "" : GoQuote.quote(initial), text -> text);
     }
 
     /** Declares a string flag with no default and the placeholder {@code value}. */
     public Setting<String> value(String name, String usage) {
-        Setting<String> setting = new Setting<>("");
-        add(new Flag(name, placeholder(usage, "value"), usage, "", setting::set));
-        return setting;
+        return declare(name, "value", usage, "", "", text -> text);
     }
 
     /** Declares an unsigned 64-bit integer flag. */
     public Setting<Long> unsigned(String name, String usage) {
-        Setting<Long> setting = new Setting<>(0L);
-        add(new Flag(name, placeholder(usage, "uint"), usage, "", text -> setting.set(parseUnsigned(text))));
-        return setting;
+        return declare(name, "uint", usage, 0L, "", text -> parseNumber(text, GoNumbers::parseUintAnyBase));
     }
 
     /** Declares a 64-bit integer flag. A nonzero default is shown in the flag list. */
     public Setting<Long> integer(String name, long initial, String usage) {
-        Setting<Long> setting = new Setting<>(initial);
-        add(new Flag(name, placeholder(usage, "int"), usage, initial == 0 ? "" : Long.toString(initial), text -> {
-            BigInteger number = Numbers.parse(text);
-            if (number == null) {
-                throw new FlagException("parse error");
-            }
-            if (number.bitLength() > 63) {
-                throw new FlagException("value out of range");
-            }
-            setting.set(number.longValue());
-        }));
-        return setting;
+        String defaultText = initial == 0 ? "" : Long.toString(initial);
+        return declare(name, "int", usage, initial, defaultText, text -> parseNumber(text, GoNumbers::parseIntAnyBase));
     }
 
     /** Declares a flag that takes a Go duration. A nonzero default is shown in the flag list. */
     public Setting<Duration> duration(String name, Duration initial, String usage) {
-        Setting<Duration> setting = new Setting<>(initial);
         String defaultText = initial.isZero() ? "" : GoDuration.format(initial);
-        add(new Flag(name, placeholder(usage, "duration"), usage, defaultText, text -> {
-            try {
-                setting.set(GoDuration.parse(text));
-            } catch (GoParseException e) {
-                throw new FlagException("parse error");
-            }
-        }));
-        return setting;
+        return declare(name, "duration", usage, initial, defaultText, failingWith(PARSE_ERROR, GoDuration::parse));
     }
 
     /** Declares a boolean flag. A default of true is shown in the flag list. */
     public Setting<Boolean> bool(String name, boolean initial, String usage) {
-        Setting<Boolean> setting = new Setting<>(initial);
-        add(new Flag(name, "", usage, initial ? "true" : "", text -> setting.set(parseBoolean(text))));
-        return setting;
+        return declare(name, "", usage, initial, initial ? "true" : "", failingWith(PARSE_ERROR, GoNumbers::parseBool));
     }
 
     /** Declares an integer flag with no default. Errors use the wording of Go's {@code strconv}. */
     public Setting<Integer> integerValue(String name, String usage) {
-        Setting<Integer> setting = new Setting<>(0);
-        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
-            try {
-                setting.set(Integer.parseInt(text));
-            } catch (NumberFormatException e) {
-                BigInteger number = Numbers.parse(text);
-                String reason =
-                        number == null || !text.matches("[+-]?[0-9]+") ? "invalid syntax" : "value out of range";
-                throw new FlagException("strconv.Atoi: parsing " + GoQuote.quote(text) + ": " + reason);
-            }
-        }));
-        return setting;
+        return declare(name, "value", usage, 0, "", FlagSet::parseInt);
     }
 
     /** Declares an unsigned 64-bit integer flag with no default. Errors use the wording of Go's {@code strconv}. */
     public Setting<Long> unsignedValue(String name, String usage) {
-        Setting<Long> setting = new Setting<>(0L);
-        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
-            try {
-                setting.set(parseUnsigned(text));
-            } catch (FlagException e) {
-                String reason = "value out of range".equals(e.getMessage()) ? e.getMessage() : "invalid syntax";
-                throw new FlagException("strconv.ParseUint: parsing " + GoQuote.quote(text) + ": " + reason);
-            }
-        }));
-        return setting;
+        return declare(name, "value", usage, 0L, "", text -> GoNumbers.parseUintAnyBase(text, Long.SIZE));
     }
 
     /** Declares a flag that takes a Go duration and has no default. */
     public Setting<Duration> durationValue(String name, String usage) {
-        Setting<Duration> setting = new Setting<>(Duration.ZERO);
-        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
-            try {
-                setting.set(GoDuration.parse(text));
-            } catch (GoParseException e) {
-                throw new FlagException(String.valueOf(e.getMessage()));
-            }
-        }));
-        return setting;
+        return declare(name, "value", usage, Duration.ZERO, "", GoDuration::parse);
     }
 
     /** Declares a boolean flag with no default. Errors use the wording of Go's {@code strconv}. */
     public Setting<Boolean> boolValue(String name, String usage) {
-        Setting<Boolean> setting = new Setting<>(false);
-        add(new Flag(name, true, placeholder(usage, ""), usage, "", text -> {
-            try {
-                setting.set(parseBoolean(text));
-            } catch (FlagException e) {
-                throw new FlagException("strconv.ParseBool: parsing " + GoQuote.quote(text) + ": invalid syntax");
-            }
-        }));
-        return setting;
+        return declare(name, "", usage, false, "", GoNumbers::parseBool);
     }
 
     /**
@@ -157,44 +90,44 @@ public final class FlagSet {
      * flags can fill one list in command-line order.
      */
     public void each(String name, String usage, Consumer<String> consumer) {
-        add(new Flag(name, placeholder(usage, "value"), usage, "", consumer::accept));
+        add(name, "value", usage, "", consumer);
     }
 
     /** Declares a repeatable string flag. */
     public Setting<List<String>> list(String name, String usage) {
         Setting<List<String>> setting = new Setting<>(List.of());
-        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
+        add(name, "value", usage, "", text -> {
             List<String> updated = new ArrayList<>(setting.get());
             updated.add(text);
             setting.set(List.copyOf(updated));
-        }));
+        });
         return setting;
     }
 
     /** Declares a repeatable {@code key:value} flag. A value without a colon is a key with an empty value. */
     public Setting<Map<String, String>> pairs(String name, String usage) {
         Setting<Map<String, String>> setting = new Setting<>(Map.of());
-        add(new Flag(name, placeholder(usage, "key:value"), usage, "", text -> {
+        add(name, "key:value", usage, "", text -> {
             int colon = text.indexOf(':');
             Map<String, String> updated = new LinkedHashMap<>(setting.get());
             updated.put(colon < 0 ? text : text.substring(0, colon), colon < 0 ? "" : text.substring(colon + 1));
             setting.set(updated);
-        }));
+        });
         return setting;
     }
 
     /** Declares a repeatable {@code key=value} flag. The result is sorted by key. */
     public Setting<Map<String, String>> assignments(String name, String usage) {
         Setting<Map<String, String>> setting = new Setting<>(Map.of());
-        add(new Flag(name, placeholder(usage, "value"), usage, "", text -> {
+        add(name, "value", usage, "", text -> {
             int equals = text.indexOf('=');
             if (equals < 0) {
-                throw new FlagException("Missing \"=\" value in argument: " + text);
+                throw new GoParseException("Missing \"=\" value in argument: " + text);
             }
             Map<String, String> updated = new TreeMap<>(setting.get());
             updated.put(text.substring(0, equals), text.substring(equals + 1));
             setting.set(updated);
-        }));
+        });
         return setting;
     }
 
@@ -213,13 +146,18 @@ public final class FlagSet {
         extensions.addAll(List.of(names));
     }
 
-    private void add(Flag flag) {
-        flags.put(flag.name(), flag);
+    private <T> Setting<T> declare(
+            String name, String type, String usage, T initial, String defaultText, Function<String, T> parser) {
+        Setting<T> setting = new Setting<>(initial);
+        add(name, type, usage, defaultText, text -> setting.set(parser.apply(text)));
+        return setting;
     }
 
-    private static String placeholder(String usage, String fallback) {
+    /** @param type the placeholder, unless {@code usage} has a backquoted one; empty for a boolean flag */
+    private void add(String name, String type, String usage, String defaultText, Consumer<String> setter) {
         int open = usage.indexOf('`');
-        return open < 0 ? fallback : usage.substring(open + 1, usage.indexOf('`', open + 1));
+        String placeholder = open < 0 ? type : usage.substring(open + 1, usage.indexOf('`', open + 1));
+        flags.put(name, new Flag(name, type.isEmpty(), placeholder, usage, defaultText, setter));
     }
 
     /**
@@ -266,31 +204,40 @@ public final class FlagSet {
     private static void set(Flag flag, @Nullable String value) throws FlagException {
         String text = value == null ? "true" : value;
         try {
-            flag.value().set(text);
-        } catch (FlagException e) {
+            flag.setter().accept(text);
+        } catch (GoParseException e) {
             String prefix = flag.isBoolean() ? "invalid boolean value " : "invalid value ";
             String infix = flag.isBoolean() ? " for -" : " for flag -";
             throw new FlagException(prefix + GoQuote.quote(text) + infix + flag.name() + ": " + e.getMessage());
         }
     }
 
-    private static boolean parseBoolean(String text) throws FlagException {
-        return switch (text) {
-            case "1", "t", "T", "true", "TRUE", "True" -> true;
-            case "0", "f", "F", "false", "FALSE", "False" -> false;
-            default -> throw new FlagException("parse error");
+    /** Replaces a parser's error message, as Go's built-in flag types do. */
+    private static <T> Function<String, T> failingWith(String message, Function<String, T> parser) {
+        return text -> {
+            try {
+                return parser.apply(text);
+            } catch (GoParseException e) {
+                throw new GoParseException(message);
+            }
         };
     }
 
-    private static long parseUnsigned(String text) throws FlagException {
-        BigInteger number = text.startsWith("-") || text.startsWith("+") ? null : Numbers.parse(text);
-        if (number == null) {
-            throw new FlagException("parse error");
+    /** Parses a 64-bit number. A first pass with unlimited bits can fail only on the syntax. */
+    private static long parseNumber(String text, BiFunction<String, Integer, Long> parser) {
+        var _ = failingWith(PARSE_ERROR, digits -> parser.apply(digits, Integer.MAX_VALUE))
+                .apply(text);
+        return failingWith("value out of range", digits -> parser.apply(digits, Long.SIZE))
+                .apply(text);
+    }
+
+    /** Like Go's {@code strconv.Atoi} for 32 bits. Throws {@link GoParseException}. */
+    public static int parseInt(String text) {
+        long number = GoNumbers.atoi(text);
+        if (number != (int) number) {
+            throw new GoParseException("strconv.Atoi: parsing " + GoQuote.quote(text) + ": value out of range");
         }
-        if (number.compareTo(TWO_TO_64) >= 0) {
-            throw new FlagException("value out of range");
-        }
-        return number.longValue();
+        return (int) number;
     }
 
     /** Returns the flag list printed after a flag error, starting with {@code Usage:}. */

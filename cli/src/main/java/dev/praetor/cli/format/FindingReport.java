@@ -2,7 +2,6 @@ package dev.praetor.cli.format;
 
 import dev.praetor.model.doctor.Finding;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,7 @@ public final class FindingReport {
     public static int print(@Nullable Object report, boolean json, PrintStream out) {
         List<Map<String, @Nullable Object>> findings = Fields.objects(report);
         if (json) {
-            out.println(new String(IndentedJson.write(report, "    "), StandardCharsets.UTF_8));
+            out.println(IndentedJson.text(report, "    "));
         } else {
             findings.forEach(finding -> printLines(finding, out));
         }

@@ -27,6 +27,11 @@ public final class IndentedJson {
         return new IndentedJson(indentation).bytes(tree);
     }
 
+    /** Like {@link #write}, as a string. */
+    public static String text(@Nullable Object tree, String indentation) {
+        return new String(write(tree, indentation), StandardCharsets.UTF_8);
+    }
+
     /** Returns compact JSON on one line. */
     public static byte[] compact(@Nullable Object tree) {
         return new IndentedJson(null).bytes(tree);

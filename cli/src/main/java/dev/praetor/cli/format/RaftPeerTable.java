@@ -28,7 +28,7 @@ public final class RaftPeerTable {
                     Fields.text(server, "ID"),
                     Fields.text(server, "Address"),
                     isLeader(server) ? "leader" : "follower",
-                    String.valueOf(Boolean.TRUE.equals(server.get("Voter"))),
+                    String.valueOf(Fields.flag(server, "Voter")),
                     protocol.isEmpty() ? "<=1" : protocol,
                     Long.toUnsignedString(index(server)),
                     isLeader(server) || leaderIndex == 0 ? "-" : commits(leaderIndex - index(server)));
@@ -41,7 +41,7 @@ public final class RaftPeerTable {
     }
 
     private static boolean isLeader(Map<String, @Nullable Object> server) {
-        return Boolean.TRUE.equals(server.get("Leader"));
+        return Fields.flag(server, "Leader");
     }
 
     private static long index(Map<String, @Nullable Object> server) {

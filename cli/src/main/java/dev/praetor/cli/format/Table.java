@@ -1,8 +1,10 @@
 package dev.praetor.cli.format;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** A table of left-aligned columns separated by two spaces. The last column is not padded. Not thread-safe. */
 public final class Table {
@@ -19,6 +21,12 @@ public final class Table {
         Table changed = new Table();
         rows.forEach(row -> changed.rows.add(row.stream().map(change).toList()));
         return changed;
+    }
+
+    /** Renders the table in the wider layout of {@link TabbedText}, ending each row with a newline. */
+    public String tabbed() {
+        String text = rows.stream().map(row -> String.join("\t", row) + "\n").collect(Collectors.joining());
+        return new String(TabbedText.expand(text.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
     }
 
     /** Renders the table, ending each row with a newline. */

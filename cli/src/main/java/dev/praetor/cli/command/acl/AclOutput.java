@@ -3,7 +3,6 @@ package dev.praetor.cli.command.acl;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.IndentedJson;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,9 @@ public final class AclOutput {
         requireKnownFormat();
         StringBuilder text = new StringBuilder();
         view.appendPretty(text, object, meta.get());
-        agent.terminal().out().println(isJson() ? json(view.jsonLayout().of(object)) : text.toString());
+        agent.terminal()
+                .out()
+                .println(isJson() ? IndentedJson.text(view.jsonLayout().of(object), "    ") : text.toString());
     }
 
     /** Prints a list. In the pretty format, an empty list prints nothing. */
@@ -57,11 +58,9 @@ public final class AclOutput {
         StringBuilder text = new StringBuilder();
         objects.forEach(object -> view.appendPrettyListItem(text, object, meta.get()));
         if (isJson() || !text.isEmpty()) {
-            agent.terminal().out().println(isJson() ? json(view.listJsonLayout().of(objects)) : text.toString());
+            agent.terminal()
+                    .out()
+                    .println(isJson() ? IndentedJson.text(view.listJsonLayout().of(objects), "    ") : text.toString());
         }
-    }
-
-    private static String json(Object tree) {
-        return new String(IndentedJson.write(tree, "    "), StandardCharsets.UTF_8);
     }
 }

@@ -45,7 +45,7 @@ public final class TokenView implements AclView {
         lines.line("AccessorID", Fields.text(token, "AccessorID"));
         lines.line("SecretID", Fields.text(token, "SecretID"));
         lines.line("Description", Fields.text(token, "Description"));
-        lines.line("Local", String.valueOf(Boolean.TRUE.equals(token.get("Local"))));
+        lines.line("Local", String.valueOf(Fields.flag(token, "Local")));
         String method = Fields.text(token, "AuthMethod");
         lines.lineIfAny("Auth Method", method.isEmpty() ? "" : method + " (Namespace: )");
         lines.line("Create Time", time(token, "CreateTime"));

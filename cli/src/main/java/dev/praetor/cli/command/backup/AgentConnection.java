@@ -29,17 +29,12 @@ final class AgentConnection implements AutoCloseable {
     private final Terminal terminal;
     private volatile ConsulClient client;
 
-    private AgentConnection(ClientFlags flags, SnapshotAgentConfig config, Terminal terminal) throws ClientException {
+    /** Logs in if an auth method is configured. Otherwise sends no request. */
+    AgentConnection(ClientFlags flags, SnapshotAgentConfig config, Terminal terminal) throws ClientException {
         this.flags = flags;
         this.config = config;
         this.terminal = terminal;
         this.client = connect();
-    }
-
-    /** Logs in if an auth method is configured. Otherwise sends no request. */
-    static AgentConnection open(ClientFlags flags, SnapshotAgentConfig config, Terminal terminal)
-            throws ClientException {
-        return new AgentConnection(flags, config, terminal);
     }
 
     ConsulClient client() {
@@ -48,7 +43,7 @@ final class AgentConnection implements AutoCloseable {
 
     /** Builds a request for the datacenter that is backed up. */
     Target inDatacenter(String path) {
-        return config.datacenter().isEmpty() ? new Target(path) : new Target(path).with("dc", config.datacenter());
+        return new Target(path).withIfSet("dc", config.datacenter());
     }
 
     /** Logs in again, or rereads the token file, if a request failed because the token has expired or was deleted. */

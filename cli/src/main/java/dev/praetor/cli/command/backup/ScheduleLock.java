@@ -96,7 +96,7 @@ final class ScheduleLock {
         AgentResponse response = agent.client().get(new Target("/v1/kv/" + key));
         return response.status() == 404
                 ? Map.of()
-                : Fields.objects(response.json()).stream().findFirst().orElse(Map.of());
+                : response.objects().stream().findFirst().orElse(Map.of());
     }
 
     private boolean write(String operation) throws ClientException {

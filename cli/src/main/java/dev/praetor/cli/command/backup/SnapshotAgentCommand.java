@@ -57,7 +57,7 @@ public final class SnapshotAgentCommand implements Command {
 
     private int run(SnapshotAgentConfig config, Terminal terminal) throws StartException, ClientException {
         try (Logs logs = Logs.open(config.logging(), "consul-snapshot", terminal.out());
-                AgentConnection agent = AgentConnection.open(client, config, terminal)) {
+                AgentConnection agent = new AgentConnection(client, config, terminal)) {
             logs.start();
             SnapshotDownload source = new SnapshotDownload(agent, config.stale());
             return config.plan().interval().isZero()

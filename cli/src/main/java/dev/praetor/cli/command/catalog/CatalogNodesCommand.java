@@ -42,7 +42,7 @@ public final class CatalogNodesCommand implements Command {
         AgentResponse response;
         try {
             response = agent.get(target(byService, terminal));
-            nodes = Fields.objects(response.json());
+            nodes = response.objects();
         } catch (ClientException e) {
             return terminal.fail("Error listing nodes" + (byService ? " for service: " : ": ") + e.getMessage());
         }
@@ -65,12 +65,8 @@ public final class CatalogNodesCommand implements Command {
                         byService ? new Target("/v1/catalog/service/", service.get()) : new Target("/v1/catalog/nodes"),
                         nodeMeta.get()),
                 terminal);
-        if (!filter.get().isEmpty()) {
-            target.with("filter", filter.get());
-        }
-        if (!near.get().isEmpty()) {
-            target.with("near", near.get());
-        }
+        target.withIfSet("filter", filter.get());
+        target.withIfSet("near", near.get());
         return target;
     }
 

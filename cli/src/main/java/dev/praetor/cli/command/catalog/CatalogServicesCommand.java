@@ -9,9 +9,8 @@ import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.format.TabbedText;
+import dev.praetor.cli.format.Table;
 import dev.praetor.cli.terminal.Terminal;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,7 @@ public final class CatalogServicesCommand implements Command {
         Map<String, @Nullable Object> body;
         try {
             response = agent.get(requests.applyScope(CatalogRequests.withMeta(target, nodeMeta.get()), terminal));
-            body = Fields.object(response.json());
+            body = response.object();
         } catch (ClientException e) {
             return terminal.fail("Error listing services" + (byNode ? " for node: " : ": ") + e.getMessage());
         }
@@ -59,13 +58,10 @@ public final class CatalogServicesCommand implements Command {
             services.keySet().forEach(name -> terminal.out().println(terminal.quoteForListing(name)));
             return 0;
         }
-        StringBuilder rows = new StringBuilder();
-        services.forEach((name, all) -> rows.append(terminal.quoteForListing(name))
-                .append('\t')
-                .append(terminal.quoteForListing(String.join(",", all)))
-                .append('\n'));
-        byte[] table = TabbedText.expand(rows.toString().getBytes(StandardCharsets.UTF_8));
-        terminal.out().println(new String(table, StandardCharsets.UTF_8).strip());
+        Table table = new Table();
+        services.forEach((name, all) -> table.row(name, String.join(",", all)));
+        terminal.out()
+                .println(table.withCells(terminal::quoteForListing).tabbed().strip());
         return 0;
     }
 

@@ -31,12 +31,9 @@ public final class ConfigListCommand implements Command {
         }
         ConsulClient client = requests.connect(terminal);
         Target target = requests.read("/v1/config/" + kind.get(), terminal);
-        if (!filter.get().isEmpty()) {
-            target.with("filter", filter.get());
-        }
+        target.withIfSet("filter", filter.get());
         try {
-            for (Map<String, @Nullable Object> entry :
-                    Fields.objects(client.get(target).json())) {
+            for (Map<String, @Nullable Object> entry : client.get(target).objects()) {
                 terminal.out()
                         .println(
                                 kind.get().equals(MeshConfigEntry.KIND)

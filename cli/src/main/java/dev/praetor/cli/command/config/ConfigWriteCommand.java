@@ -66,9 +66,7 @@ public final class ConfigWriteCommand implements Command {
         }
         try {
             boolean written = client.put(target, JsonWriter.encode(entry, AnyEntryCodec.INSTANCE))
-                    .requireSuccess()
-                    .text()
-                    .contains("true");
+                    .isTrue();
             if (!written) {
                 return terminal.fail("Config entry not updated: " + name);
             }

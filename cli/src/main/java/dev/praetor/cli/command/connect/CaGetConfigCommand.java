@@ -5,10 +5,8 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
-import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.terminal.Terminal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** {@code connect ca get-config}: shows the CA configuration. */
@@ -22,9 +20,8 @@ public final class CaGetConfigCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
         try {
-            Object config =
-                    Fields.object(agent.get(requests.read(PATH, terminal)).json());
-            terminal.out().println(new String(IndentedJson.write(config, "\t"), StandardCharsets.UTF_8));
+            Object config = agent.get(requests.read(PATH, terminal)).object();
+            terminal.out().println(IndentedJson.text(config, "\t"));
             return 0;
         } catch (ClientException e) {
             return terminal.fail("Error querying CA configuration: " + e.getMessage());

@@ -28,10 +28,10 @@ public final class ConnectExplainCommand implements Command {
         ConsulClient client = requests.connect(terminal);
         Map<String, @Nullable Object> explanation;
         try {
-            explanation = Fields.object(client.get(requests.read("/v1/praetor/connect/explain", terminal)
+            explanation = client.get(requests.read("/v1/praetor/connect/explain", terminal)
                             .with("source", names.get(0))
                             .with("destination", names.get(1)))
-                    .json());
+                    .object();
         } catch (ClientException e) {
             return terminal.fail("Failed to explain the connection: " + e.getMessage());
         }

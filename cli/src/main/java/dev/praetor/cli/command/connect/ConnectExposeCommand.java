@@ -59,7 +59,7 @@ public final class ConnectExposeCommand implements Command {
         try {
             AgentResponse stored = agent.get(requests.inDatacenter("/v1/config/" + KIND + "/" + gateway.get()));
             if (stored.status() != 404) {
-                entry.putAll(Fields.object(stored.json()));
+                entry.putAll(stored.object());
             }
         } catch (ClientException e) {
             terminal.error().println("Error fetching existing ingress gateway configuration: " + e.getMessage());
@@ -132,8 +132,7 @@ public final class ConnectExposeCommand implements Command {
         String failure = "Error looking up existing intention: ";
         try {
             AgentResponse existing = agent.get(target);
-            if (existing.status() != 404
-                    && !"deny".equals(Fields.object(existing.json()).get("Action"))) {
+            if (existing.status() != 404 && !"deny".equals(existing.object().get("Action"))) {
                 terminal.out().println("Intention already exists for " + pair);
                 return true;
             }

@@ -31,10 +31,7 @@ public final class ConnectProxiesCommand implements Command {
         ConsulClient client = requests.connect(terminal);
         Target all = new Target("/v1/praetor/connect/proxies");
         try {
-            print(
-                    Fields.objects(client.get(service.get().isEmpty() ? all : all.with("service", service.get()))
-                            .json()),
-                    terminal);
+            print(client.get(all.withIfSet("service", service.get())).objects(), terminal);
             return 0;
         } catch (ClientException e) {
             return terminal.fail("Failed to list the proxies: " + e.getMessage());

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.debug;
 
+import dev.praetor.base.go.GoErrors;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
@@ -64,9 +65,7 @@ final class Capture {
         captureDocument("agent", "/v1/agent/self", errors);
         captureDocument("members", "/v1/agent/members?wan=1", errors);
         if (!errors.isEmpty()) {
-            String heading = errors.size() == 1 ? "1 error occurred:" : errors.size() + " errors occurred:";
-            terminal.error()
-                    .println("Static capture failed: " + heading + "\n\t* " + String.join("\n\t* ", errors) + "\n\n");
+            terminal.error().println("Static capture failed: " + GoErrors.format(errors));
         }
     }
 

@@ -129,7 +129,7 @@ public final class DebugCommand implements Command {
         }
         Map<String, @Nullable Object> self;
         try {
-            self = Fields.object(agent.get(new Target("/v1/agent/self")).json());
+            self = agent.get(new Target("/v1/agent/self")).object();
         } catch (ClientException e) {
             throw new ClientException(
                     "error querying target agent: " + e.getMessage() + ". verify connectivity and agent address");

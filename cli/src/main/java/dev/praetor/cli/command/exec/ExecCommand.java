@@ -1,6 +1,5 @@
 package dev.praetor.cli.command.exec;
 
-import dev.praetor.base.json.JsonText;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -15,14 +14,15 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.Help;
+import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -70,11 +70,7 @@ public final class ExecCommand implements Command {
             return terminal.fail(usageError);
         }
         ConsulClient agent = CommandSetup.connect(client, terminal);
-        try {
-            AgentName.of(agent);
-        } catch (ClientException e) {
-            return terminal.fail("Error querying Consul agent: " + e.getMessage());
-        }
+        AgentName.of(agent, terminal);
         try {
             return runJob(agent, job, terminal);
         } catch (ClientException e) {
@@ -125,9 +121,8 @@ public final class ExecCommand implements Command {
     private String serverNode(ConsulClient agent) throws ClientException {
         List<Map<String, @Nullable Object>> servers;
         try {
-            servers = Fields.objects(
-                    agent.get(scope.datacenter(new Target("/v1/health/service/consul").with("passing", "1")))
-                            .json());
+            servers = agent.get(scope.datacenter(new Target("/v1/health/service/consul").with("passing", "1")))
+                    .objects();
         } catch (ClientException e) {
             throw new ClientException("Failed to find Consul server in remote datacenter: " + e.getMessage());
         }
@@ -138,13 +133,10 @@ public final class ExecCommand implements Command {
     }
 
     private String fire(ConsulClient agent, String session) throws ClientException {
-        StringBuilder payload = new StringBuilder("{\"Prefix\":");
-        JsonText.quote(payload, prefix.get());
-        payload.append(",\"Session\":\"").append(session).append("\"}");
+        byte[] body = IndentedJson.compact(new TreeMap<>(Map.of("Prefix", prefix.get(), "Session", session)));
         Target target = scope.datacenter(filter.apply(new Target("/v1/event/fire/_rexec")));
         try {
-            byte[] body = payload.toString().getBytes(StandardCharsets.UTF_8);
-            return Fields.text(Fields.object(agent.put(target, body).json()), "ID");
+            return Fields.text(agent.put(target, body).object(), "ID");
         } catch (ClientException e) {
             throw new ClientException("Failed to fire event: " + e.getMessage());
         }

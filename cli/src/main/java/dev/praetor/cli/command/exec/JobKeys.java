@@ -56,9 +56,7 @@ final class JobKeys {
     /** Lists the job's keys with a blocking query. Returns immediately if {@code index} is empty. */
     Names list(String index, long waitMillis) throws ClientException {
         Target target = target(directory).with("keys", "").with("wait", waitMillis + "ms");
-        if (!index.isEmpty()) {
-            target.with("index", index);
-        }
+        target.withIfSet("index", index);
         AgentResponse response = agent.get(target);
         String next = response.headers().getOrDefault("x-consul-index", "");
         List<String> names = new ArrayList<>();

@@ -1,10 +1,12 @@
 package dev.praetor.cli.command.exec;
 
-import dev.praetor.base.json.JsonText;
-import java.nio.charset.StandardCharsets;
+import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.format.IndentedJson;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The job that nodes read from the KV store. Exactly one of {@code command}, {@code arguments} and {@code script} is
@@ -22,30 +24,13 @@ record JobSpec(String command, List<String> arguments, byte[] script, Duration t
     }
 
     byte[] encode() {
-        StringBuilder out = new StringBuilder("{");
-        if (!command.isEmpty()) {
-            out.append("\"Command\":");
-            JsonText.quote(out, command);
-            out.append(',');
-        }
+        Map<String, Object> job = new LinkedHashMap<>();
+        Fields.putIfSet(job, "Command", command);
         if (!arguments.isEmpty()) {
-            out.append("\"Args\":");
-            char separator = '[';
-            for (String argument : arguments) {
-                JsonText.quote(out.append(separator), argument);
-                separator = ',';
-            }
-            out.append("],");
+            job.put("Args", arguments);
         }
-        if (script.length > 0) {
-            out.append("\"Script\":\"")
-                    .append(Base64.getEncoder().encodeToString(script))
-                    .append("\",");
-        }
-        return out.append("\"Wait\":")
-                .append(timeout.toNanos())
-                .append('}')
-                .toString()
-                .getBytes(StandardCharsets.UTF_8);
+        Fields.putIfSet(job, "Script", Base64.getEncoder().encodeToString(script));
+        job.put("Wait", timeout.toNanos());
+        return IndentedJson.compact(job);
     }
 }

@@ -95,9 +95,7 @@ record Change(Map<String, @Nullable Object> fields) {
         }
         Map<String, @Nullable Object> content = new LinkedHashMap<>(object);
         content.keySet().removeAll(List.of("CreateIndex", "ModifyIndex", "Hash"));
-        return new String(IndentedJson.write(content, "  "), StandardCharsets.UTF_8)
-                .lines()
-                .toList();
+        return IndentedJson.text(content, "  ").lines().toList();
     }
 
     private static List<String> valueLines(byte[] value) {

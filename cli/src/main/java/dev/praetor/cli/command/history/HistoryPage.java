@@ -3,7 +3,6 @@ package dev.praetor.cli.command.history;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.PraetorFeatures;
-import dev.praetor.cli.format.Fields;
 import java.util.List;
 
 /**
@@ -23,7 +22,7 @@ record HistoryPage(List<Change> changes, String index, String next) {
             throw new ClientException("the response has no index. Check that the address belongs to an agent");
         }
         return new HistoryPage(
-                Fields.objects(response.json()).stream().map(Change::new).toList(),
+                response.objects().stream().map(Change::new).toList(),
                 index,
                 response.headers().getOrDefault("x-praetor-next", ""));
     }

@@ -111,8 +111,8 @@ public final class RollbackCommand extends JournalCommand {
      */
     private void apply(ConsulClient client, String point, Plan plan, Terminal terminal) throws ClientException {
         Target rollback = select("/v1/praetor/rollback").with("to", point).with("cas", plan.index());
-        Map<String, @Nullable Object> result = Fields.object(
-                HistoryPage.requireSuccess(client.put(rollback, new byte[0])).json());
+        Map<String, @Nullable Object> result =
+                HistoryPage.requireSuccess(client.put(rollback)).object();
         String changed = Fields.number(result, "Changed");
         if (changed.equals("0")) {
             printUnchanged(point, terminal);

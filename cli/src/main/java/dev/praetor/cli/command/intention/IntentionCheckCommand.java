@@ -33,8 +33,7 @@ public final class IntentionCheckCommand implements Command {
                 .with("destination", rest.getLast())
                 .with("source-type", Intention.CONSUL);
         try {
-            boolean allowed =
-                    Boolean.TRUE.equals(Fields.object(client.get(target).json()).get("Allowed"));
+            boolean allowed = Fields.flag(client.get(target).object(), "Allowed");
             terminal.out().println(allowed ? "Allowed" : "Denied");
             return allowed ? 0 : 1;
         } catch (ClientException e) {

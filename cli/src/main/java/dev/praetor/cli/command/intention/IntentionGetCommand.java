@@ -1,6 +1,5 @@
 package dev.praetor.cli.command.intention;
 
-import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
@@ -17,7 +16,6 @@ import dev.praetor.model.config.intention.IntentionPermissionCodec;
 import dev.praetor.model.intention.Intention;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.TreeMap;
@@ -76,11 +74,7 @@ public final class IntentionGetCommand implements Command {
 
     private static String indented(List<IntentionPermission> permissions) {
         byte[] json = JsonWriter.encode(permissions, Codecs.list(IntentionPermissionCodec.INSTANCE));
-        try {
-            return new String(IndentedJson.write(JsonTree.parse(json), "  "), StandardCharsets.UTF_8);
-        } catch (JsonSyntaxException impossible) {
-            throw new IllegalStateException("failed to parse the encoded permissions", impossible);
-        }
+        return IndentedJson.text(JsonTree.parse(json), "  ");
     }
 
     @Override

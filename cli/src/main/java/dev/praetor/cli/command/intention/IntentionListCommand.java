@@ -25,8 +25,8 @@ public final class IntentionListCommand implements Command {
         ConsulClient client = requests.connect(terminal);
         List<Map<String, @Nullable Object>> intentions;
         try {
-            intentions = Fields.objects(client.get(requests.target(IntentionSelector.BASE_PATH, terminal))
-                    .json());
+            intentions = client.get(requests.target(IntentionSelector.BASE_PATH, terminal))
+                    .objects();
         } catch (ClientException e) {
             return terminal.fail("Failed to retrieve the intentions list: " + e.getMessage());
         }

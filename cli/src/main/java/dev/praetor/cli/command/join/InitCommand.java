@@ -8,6 +8,7 @@ import dev.praetor.base.pki.KeySpec;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.cli.client.CommandSetup;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.KeygenCommand;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
@@ -16,16 +17,12 @@ import dev.praetor.model.join.ClusterAuthority;
 import dev.praetor.model.join.ClusterSeed;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.server.join.NodeCertificates;
-import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
 /** {@code init}: sets up the first server of a secure cluster. It needs no network. */
 public final class InitCommand implements Command {
-
-    private static final int GOSSIP_KEY_BYTES = 32;
 
     private final SetupFlags flags = new SetupFlags();
     private final Setting<Boolean> dns =
@@ -59,7 +56,7 @@ public final class InitCommand implements Command {
         ClusterSeed seed = new ClusterSeed(authority, node, UUID.randomUUID().toString());
         directory.write(
                 config,
-                ClusterSettings.render(config, directory, gossipKey(), List.of()),
+                ClusterSettings.render(config, directory, KeygenCommand.newKey(), List.of()),
                 authority.certificate(),
                 seed.managementToken(),
                 files -> {
@@ -80,12 +77,6 @@ public final class InitCommand implements Command {
                                 ? "enabled. " + SetupDnsCommand.EFFECT
                                 : "disabled, because DNS queries carry no ACL token. To allow them, run:"
                                         + " praetor setup dns"));
-    }
-
-    private static String gossipKey() {
-        byte[] key = new byte[GOSSIP_KEY_BYTES];
-        new SecureRandom().nextBytes(key);
-        return Base64.getEncoder().encodeToString(key);
     }
 
     @Override

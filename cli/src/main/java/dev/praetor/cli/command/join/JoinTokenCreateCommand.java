@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.join;
 
 import dev.praetor.base.go.GoDuration;
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -13,8 +14,6 @@ import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.join.JoinTokenInfoCodec;
 import dev.praetor.model.join.JoinTokenOptions;
 import dev.praetor.model.join.JoinTokenOptionsCodec;
-import dev.praetor.model.wire.JsonMode;
-import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 import java.time.Duration;
 import java.util.List;
@@ -39,16 +38,9 @@ public final class JoinTokenCreateCommand implements Command {
         JoinTokenOptions options =
                 new JoinTokenOptions(server.get(), GoDuration.format(ttl.get()), uses.isGiven() ? uses.get() : 1);
         try {
-            byte[] body = client.connect(terminal)
-                    .send(
-                            "POST",
-                            new Target("/v1/praetor/join-token"),
-                            JsonWriter.encode(options, JoinTokenOptionsCodec.INSTANCE))
-                    .requireSuccess()
-                    .body();
-            terminal.out()
-                    .println(JsonReader.decode(body, JoinTokenInfoCodec.INSTANCE, JsonMode.LENIENT)
-                            .token());
+            byte[] body = JsonWriter.encode(options, JoinTokenOptionsCodec.INSTANCE);
+            AgentResponse response = client.connect(terminal).send("POST", new Target("/v1/praetor/join-token"), body);
+            terminal.out().println(response.decode(JoinTokenInfoCodec.INSTANCE).token());
             return 0;
         } catch (ClientException e) {
             return terminal.fail("Error creating the join token: " + e.getMessage());

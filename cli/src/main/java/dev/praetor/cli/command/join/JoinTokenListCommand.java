@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.join;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -12,8 +13,6 @@ import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.join.JoinTokenInfo;
 import dev.praetor.model.join.JoinTokenInfoCodec;
 import dev.praetor.model.wire.Codecs;
-import dev.praetor.model.wire.JsonMode;
-import dev.praetor.model.wire.JsonReader;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
@@ -29,13 +28,9 @@ public final class JoinTokenListCommand implements Command {
             return failWithHelp(terminal, "This command takes no arguments.");
         }
         try {
-            byte[] body = client.connect(terminal)
-                    .get(new Target("/v1/praetor/join-token"))
-                    .requireSuccess()
-                    .body();
+            AgentResponse response = client.connect(terminal).get(new Target("/v1/praetor/join-token"));
             Table table = new Table().row("ID", "Role", "Uses", "Expires");
-            for (JoinTokenInfo token :
-                    JsonReader.decode(body, Codecs.list(JoinTokenInfoCodec.INSTANCE), JsonMode.LENIENT)) {
+            for (JoinTokenInfo token : response.decode(Codecs.list(JoinTokenInfoCodec.INSTANCE))) {
                 table.row(
                         token.id(),
                         token.server() ? "server" : "client",

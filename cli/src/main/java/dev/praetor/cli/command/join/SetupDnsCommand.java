@@ -52,7 +52,7 @@ public final class SetupDnsCommand implements Command {
                             + " praetor acl set-agent-token dns");
         }
         AgentResponse existing = agent.get(new Target("/v1/acl/policy/name/", DnsPolicy.NAME));
-        String id = existing.status() == 404 ? "" : Fields.text(Fields.object(existing.json()), "ID");
+        String id = existing.status() == 404 ? "" : Fields.text(existing.object(), "ID");
         if (disable.get() && !id.isEmpty()) {
             agent.delete(new Target("/v1/acl/policy/", id)).requireSuccess();
         } else if (!disable.get() && id.isEmpty()) {

@@ -22,8 +22,6 @@ import dev.praetor.model.join.JoinRequestCodec;
 import dev.praetor.model.join.JoinResponse;
 import dev.praetor.model.join.JoinResponseCodec;
 import dev.praetor.model.join.JoinToken;
-import dev.praetor.model.wire.JsonMode;
-import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 import java.io.File;
 import java.io.IOException;
@@ -110,10 +108,7 @@ public final class TokenJoinCommand implements Command {
                     throw new SetupException(address + " rejected the request: " + response.status() + " ("
                             + response.text().strip() + ")");
                 }
-                return new Joined(
-                        JsonReader.decode(
-                                response.requireSuccess().body(), JoinResponseCodec.INSTANCE, JsonMode.LENIENT),
-                        PemText.of(server.ca()));
+                return new Joined(response.decode(JoinResponseCodec.INSTANCE), PemText.of(server.ca()));
             } catch (ClientException | PkiException e) {
                 failures.add(address + ": " + e.getMessage());
             }

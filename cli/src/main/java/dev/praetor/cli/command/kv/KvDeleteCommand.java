@@ -46,7 +46,7 @@ public final class KvDeleteCommand implements Command {
             target.with("cas", Long.toUnsignedString(modifyIndex.get()));
         }
         try {
-            boolean deleted = client.delete(target).requireSuccess().text().contains("true");
+            boolean deleted = client.delete(target).isTrue();
             if (!deleted && cas.get()) {
                 return terminal.fail("Error! Did not delete key " + key + ": CAS failed");
             }

@@ -1,12 +1,14 @@
 package dev.praetor.cli.command.kv;
 
-import dev.praetor.base.json.JsonText;
+import dev.praetor.base.json.JsonNumber;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.terminal.Terminal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,29 +25,21 @@ public final class KvExportCommand implements Command {
         try {
             List<Map<String, @Nullable Object>> entries =
                     KvRequests.entries(client.get(requests.key(prefix, terminal).with("recurse", "")));
-            terminal.out().println(json(entries));
+            terminal.out()
+                    .println(IndentedJson.text(
+                            entries.stream().map(KvExportCommand::export).toList(), "\t"));
             return 0;
         } catch (ClientException e) {
             return terminal.fail("Error querying Consul agent: " + e.getMessage());
         }
     }
 
-    private static String json(List<Map<String, @Nullable Object>> entries) {
-        if (entries.isEmpty()) {
-            return "[]";
-        }
-        StringBuilder out = new StringBuilder("[");
-        String separator = "\n";
-        for (Map<String, @Nullable Object> entry : entries) {
-            out.append(separator).append("\t{\n\t\t\"key\": ");
-            JsonText.quote(out, Fields.text(entry, "Key"));
-            out.append(",\n\t\t\"flags\": ").append(Fields.number(entry, "Flags"));
-            out.append(",\n\t\t\"value\": \"")
-                    .append(Fields.text(entry, "Value"))
-                    .append("\"\n\t}");
-            separator = ",\n";
-        }
-        return out.append("\n]").toString();
+    private static Map<String, Object> export(Map<String, @Nullable Object> entry) {
+        Map<String, Object> exported = new LinkedHashMap<>();
+        exported.put("key", Fields.text(entry, "Key"));
+        exported.put("flags", new JsonNumber(Fields.number(entry, "Flags")));
+        exported.put("value", Fields.text(entry, "Value"));
+        return exported;
     }
 
     @Override

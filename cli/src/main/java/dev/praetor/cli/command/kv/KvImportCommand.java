@@ -11,12 +11,11 @@ import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.GoPath;
 import dev.praetor.cli.terminal.Progress;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 
 /** {@code kv import}: writes the keys of an export one at a time. */
@@ -112,17 +111,7 @@ public final class KvImportCommand implements Command {
         if (joined.isEmpty()) {
             return joined;
         }
-        Deque<String> parts = new ArrayDeque<>();
-        boolean rooted = joined.startsWith("/");
-        for (String part : joined.split("/", -1)) {
-            boolean up = part.equals("..");
-            if (up && !parts.isEmpty() && !parts.getLast().equals("..")) {
-                parts.removeLast();
-            } else if (!part.isEmpty() && !part.equals(".") && !(up && rooted)) {
-                parts.addLast(part);
-            }
-        }
-        String cleaned = (rooted ? "/" : "") + String.join("/", parts);
+        String cleaned = GoPath.join(joined, "");
         if (cleaned.isEmpty()) {
             cleaned = ".";
         }

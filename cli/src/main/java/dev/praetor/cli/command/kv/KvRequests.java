@@ -8,7 +8,6 @@ import dev.praetor.cli.client.PraetorFeatures;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
-import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,7 @@ final class KvRequests {
 
     /** Reads entries. Returns an empty list if the key does not exist. */
     static List<Map<String, @Nullable Object>> entries(AgentResponse response) throws ClientException {
-        return response.status() == 404 ? List.of() : Fields.objects(response.json());
+        return response.status() == 404 ? List.of() : response.objects();
     }
 
     /** Throws unless the agent and every server of the target datacenter support a feature. */
@@ -71,7 +70,7 @@ final class KvRequests {
     static boolean write(ConsulClient client, Target target, byte[] value, Terminal terminal) throws ClientException {
         AgentResponse response = client.put(target, value);
         try {
-            return response.requireSuccess().text().contains("true");
+            return response.isTrue();
         } catch (ClientException e) {
             throw response.status() == TOO_LARGE && terminal.isStderrTty()
                     ? new ClientException(e.getMessage()

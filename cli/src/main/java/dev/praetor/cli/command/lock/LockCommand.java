@@ -1,6 +1,5 @@
 package dev.praetor.cli.command.lock;
 
-import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.command.AgentName;
 import dev.praetor.cli.command.Command;
@@ -56,11 +55,7 @@ public final class LockCommand implements Command {
             return terminal.fail(error);
         }
         ConsulClient agent = requests.connect(terminal);
-        try {
-            AgentName.of(agent);
-        } catch (ClientException e) {
-            return terminal.fail("Error querying Consul agent: " + e.getMessage());
-        }
+        AgentName.of(agent, terminal);
         return runLocked(
                 new LockStore(agent, target -> requests.applyScope(target, terminal)),
                 rest,

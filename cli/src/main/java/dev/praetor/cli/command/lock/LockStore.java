@@ -5,7 +5,6 @@ import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.RenewedSession;
-import dev.praetor.cli.format.Fields;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +55,8 @@ final class LockStore {
     }
 
     private QueryResult read(Target target, QueryOptions options) throws ClientException {
-        if (!options.index().isEmpty()) {
-            target.with("index", options.index());
-        }
-        if (!options.maxWait().isEmpty()) {
-            target.with("wait", options.maxWait());
-        }
+        target.withIfSet("index", options.index());
+        target.withIfSet("wait", options.maxWait());
         if (options.consistent()) {
             target.with("consistent", "");
         }
@@ -70,8 +65,7 @@ final class LockStore {
         if (response.status() == 404) {
             return new QueryResult(List.of(), index);
         }
-        return new QueryResult(
-                Fields.objects(response.json()).stream().map(LockEntry::of).toList(), index);
+        return new QueryResult(response.objects().stream().map(LockEntry::of).toList(), index);
     }
 
     /** Tries to lock a key for a session and returns whether it succeeded. */
@@ -79,8 +73,8 @@ final class LockStore {
         return put(new Target("/v1/kv/" + key).with("flags", flags).with("acquire", session), new byte[0]);
     }
 
-    void release(String key, String session, String flags) throws ClientException {
-        put(new Target("/v1/kv/" + key).with("flags", flags).with("release", session), new byte[0]);
+    boolean release(String key, String session, String flags) throws ClientException {
+        return put(new Target("/v1/kv/" + key).with("flags", flags).with("release", session), new byte[0]);
     }
 
     /** Writes a key with check-and-set. Index 0 means that the key must not exist. */
@@ -89,28 +83,20 @@ final class LockStore {
     }
 
     private boolean put(Target target, byte[] value) throws ClientException {
-        return isTrue(agent.put(scope.apply(target), value));
+        return agent.put(scope.apply(target), value).isTrue();
     }
 
     boolean deleteCas(LockEntry entry) throws ClientException {
         Target target = new Target("/v1/kv/" + entry.key()).with("cas", entry.modifyIndex());
-        return isTrue(agent.delete(scope.apply(target)));
+        return agent.delete(scope.apply(target)).isTrue();
     }
 
     void delete(String key) throws ClientException {
         agent.delete(scope.apply(new Target("/v1/kv/" + key))).requireSuccess();
     }
 
-    private static boolean isTrue(AgentResponse response) throws ClientException {
-        return response.requireSuccess().text().contains("true");
-    }
-
     /** Creates the session that will hold the lock. */
     RenewedSession createSession(String name, String behavior) throws LockException {
-        try {
-            return RenewedSession.create(agent, scope, name, behavior);
-        } catch (ClientException e) {
-            throw new LockException("failed to create session: " + e.getMessage());
-        }
+        return LockException.attempt("create session", () -> RenewedSession.create(agent, scope, name, behavior));
     }
 }

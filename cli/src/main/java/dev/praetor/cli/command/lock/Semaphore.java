@@ -1,7 +1,6 @@
 package dev.praetor.cli.command.lock;
 
 import dev.praetor.cli.client.ClientException;
-import dev.praetor.cli.command.RenewedSession;
 import dev.praetor.cli.format.GoPath;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -10,30 +9,25 @@ import org.jspecify.annotations.Nullable;
  * A lock with several holders. Each contender acquires a key named after its session, and a coordinating key lists the
  * holders. The keys' flags are the magic value that all Consul clients use.
  */
-final class Semaphore implements HeldLock {
+final class Semaphore extends HeldLock {
 
     static final String FLAGS = "16210313421097356768";
 
-    private final LockStore store;
     private final String prefix;
     private final String key;
     private final long limit;
-    private final LockSettings settings;
-    private @Nullable RenewedSession session;
 
     Semaphore(LockStore store, String prefix, long limit, LockSettings settings) {
-        this.store = store;
+        super(store, settings);
         this.prefix = prefix;
         this.key = GoPath.join(prefix, ".lock");
         this.limit = limit;
-        this.settings = settings;
     }
 
     @Override
-    public boolean acquire() throws LockException, InterruptedException {
-        RenewedSession currentSession = store.createSession(settings.sessionName(), "delete");
-        session = currentSession;
-        contend(currentSession.id());
+    boolean acquire() throws LockException, InterruptedException {
+        String id = createSession("delete");
+        contend(id);
         long started = System.nanoTime();
         String index = "";
         while (!Thread.interrupted()) {
@@ -53,7 +47,7 @@ final class Semaphore implements HeldLock {
                 continue;
             }
             LockEntry entry = find(result);
-            if (write(contents.with(currentSession.id()), entry)) {
+            if (write(contents.with(id), entry)) {
                 return true;
             }
             // Another contender changed the key first. Read it again.
@@ -63,21 +57,13 @@ final class Semaphore implements HeldLock {
     }
 
     private void contend(String id) throws LockException {
-        try {
-            if (!store.acquire(GoPath.join(prefix, id), id, FLAGS)) {
-                throw new LockException("failed to make contender entry: <nil>");
-            }
-        } catch (ClientException e) {
-            throw new LockException("failed to make contender entry: " + e.getMessage());
+        if (!LockException.attempt("make contender entry", () -> store.acquire(GoPath.join(prefix, id), id, FLAGS))) {
+            throw new LockException("failed to make contender entry: <nil>");
         }
     }
 
     private LockStore.QueryResult list(LockStore.QueryOptions options) throws LockException {
-        try {
-            return store.list(prefix, options);
-        } catch (ClientException e) {
-            throw new LockException("failed to read prefix: " + e.getMessage());
-        }
+        return LockException.attempt("read prefix", () -> store.list(prefix, options));
     }
 
     private @Nullable LockEntry find(LockStore.QueryResult result) {
@@ -99,43 +85,30 @@ final class Semaphore implements HeldLock {
     }
 
     private boolean write(SemaphoreContents contents, @Nullable LockEntry before) throws LockException {
-        try {
-            return store.write(key, contents.encode(), FLAGS, before == null ? "0" : before.modifyIndex());
-        } catch (ClientException e) {
-            throw new LockException("failed to update lock: " + e.getMessage());
-        }
+        return LockException.attempt(
+                "update lock",
+                () -> store.write(key, contents.encode(), FLAGS, before == null ? "0" : before.modifyIndex()));
     }
 
     @Override
-    public void awaitLoss() throws InterruptedException {
-        RenewedSession currentSession = session;
-        if (currentSession == null) {
-            return;
-        }
-        new LossMonitor(settings.monitorRetries())
-                .awaitLoss(
-                        options -> store.list(prefix, options),
-                        result -> contents(result)
-                                .withoutDeadHolders(result.entries())
-                                .holders()
-                                .contains(currentSession.id()));
+    LockStore.QueryResult query(LockStore.QueryOptions options) throws ClientException {
+        return store.list(prefix, options);
     }
 
     @Override
-    public void release() throws LockException {
-        RenewedSession currentSession = session;
-        if (currentSession == null) {
-            return;
-        }
+    boolean isHeldBy(String id, LockStore.QueryResult result) throws LockException {
+        return contents(result).withoutDeadHolders(result.entries()).holders().contains(id);
+    }
+
+    @Override
+    void unlock(String id) throws LockException {
         try {
-            while (!removeHolder(currentSession.id())) {
+            while (!removeHolder(id)) {
                 // Another contender changed the key first. Retry.
             }
-            store.delete(GoPath.join(prefix, currentSession.id()));
+            store.delete(GoPath.join(prefix, id));
         } catch (ClientException e) {
             throw new LockException(String.valueOf(e.getMessage()));
-        } finally {
-            abandon();
         }
     }
 
@@ -146,7 +119,7 @@ final class Semaphore implements HeldLock {
     }
 
     @Override
-    public boolean destroy() throws LockException {
+    boolean destroy() throws LockException {
         LockStore.QueryResult result = list(LockStore.QueryOptions.NONE);
         LockEntry entry = find(result);
         if (entry == null) {
@@ -155,19 +128,6 @@ final class Semaphore implements HeldLock {
         if (!contents(result).withoutDeadHolders(result.entries()).holders().isEmpty()) {
             return false;
         }
-        try {
-            return store.deleteCas(entry);
-        } catch (ClientException e) {
-            throw new LockException("failed to remove semaphore: " + e.getMessage());
-        }
-    }
-
-    @Override
-    public void abandon() {
-        RenewedSession currentSession = session;
-        session = null;
-        if (currentSession != null) {
-            currentSession.close();
-        }
+        return LockException.attempt("remove semaphore", () -> store.deleteCas(entry));
     }
 }

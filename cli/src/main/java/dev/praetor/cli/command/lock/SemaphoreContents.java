@@ -2,14 +2,15 @@ package dev.praetor.cli.command.lock;
 
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.base.json.JsonSyntaxException;
-import dev.praetor.base.json.JsonText;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.JsonMismatch;
-import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -105,14 +106,8 @@ record SemaphoreContents(long limit, Set<String> holders) {
     }
 
     byte[] encode() {
-        StringBuilder out = new StringBuilder("{\"Limit\":").append(limit).append(",\"Holders\":{");
-        boolean first = true;
-        for (String holder : new TreeSet<>(holders)) {
-            out.append(first ? "" : ",");
-            JsonText.quote(out, holder);
-            out.append(":true");
-            first = false;
-        }
-        return out.append("}}").toString().getBytes(StandardCharsets.UTF_8);
+        Map<String, Object> json = new LinkedHashMap<>(Map.of("Limit", limit));
+        json.put("Holders", new TreeMap<>(holders.stream().collect(Collectors.toMap(id -> id, _ -> true))));
+        return IndentedJson.compact(json);
     }
 }

@@ -42,14 +42,9 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
     List<Finding> run() throws ClientException {
         Map<String, @Nullable Object> description = object("/v1/agent/self");
         Map<String, @Nullable Object> self = Fields.object(description.get("Config"));
-        List<LanAgent> agents =
-                list("/v1/agent/members").stream().map(HttpPreflight::lanAgent).toList();
-        List<LanAgent> wanPool =
-                Fields.objects(agent.get(new Target("/v1/agent/members").with("wan", "1"))
-                                .json())
-                        .stream()
-                        .map(HttpPreflight::lanAgent)
-                        .toList();
+        List<LanAgent> agents = lanAgents(list("/v1/agent/members"));
+        List<LanAgent> wanPool = lanAgents(
+                agent.get(new Target("/v1/agent/members").with("wan", "1")).objects());
         Finding version = Preflight.version(agents, wanPool);
         List<RaftServer> peers;
         try {
@@ -89,6 +84,10 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
         }
     }
 
+    private static List<LanAgent> lanAgents(List<Map<String, @Nullable Object>> members) {
+        return members.stream().map(HttpPreflight::lanAgent).toList();
+    }
+
     private static LanAgent lanAgent(Map<String, @Nullable Object> member) {
         Map<String, @Nullable Object> tags = Fields.object(member.get("Tags"));
         MemberStatus status = Stream.of(MemberStatus.values())
@@ -107,9 +106,9 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                         Fields.text(peer, "ID"),
                         Fields.text(peer, "Node"),
                         Fields.text(peer, "Address"),
-                        Boolean.TRUE.equals(peer.get("Leader")),
+                        Fields.flag(peer, "Leader"),
                         Fields.text(peer, "ProtocolVersion"),
-                        Boolean.TRUE.equals(peer.get("Voter")),
+                        Fields.flag(peer, "Voter"),
                         0))
                 .toList();
     }
@@ -147,18 +146,16 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
 
     private boolean peersThroughGateways() throws ClientException {
         return list("/v1/config/mesh").stream()
-                .anyMatch(mesh ->
-                        Boolean.TRUE.equals(Fields.object(mesh.get("Peering")).get("PeerThroughMeshGateways")));
+                .anyMatch(mesh -> Fields.flag(Fields.object(mesh.get("Peering")), "PeerThroughMeshGateways"));
     }
 
     /** Returns whether the agent, as a client or a server, uses auto-encrypt or auto-config. */
     private static boolean enrolls(Map<String, @Nullable Object> config) {
         Map<String, @Nullable Object> autoConfig = Fields.object(config.get("AutoConfig"));
-        return Boolean.TRUE.equals(config.get("AutoEncryptTLS"))
-                || Boolean.TRUE.equals(config.get("AutoEncryptAllowTLS"))
-                || Boolean.TRUE.equals(autoConfig.get("Enabled"))
-                || Boolean.TRUE.equals(
-                        Fields.object(autoConfig.get("Authorizer")).get("Enabled"));
+        return Fields.flag(config, "AutoEncryptTLS")
+                || Fields.flag(config, "AutoEncryptAllowTLS")
+                || Fields.flag(autoConfig, "Enabled")
+                || Fields.flag(Fields.object(autoConfig.get("Authorizer")), "Enabled");
     }
 
     private Set<String> sessionNodes() throws ClientException {
@@ -187,7 +184,7 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
         if (!primary.isEmpty() && !primary.equals(Fields.text(self, "Datacenter"))) {
             return true;
         }
-        return !Boolean.TRUE.equals(self.get("Server"))
+        return !Fields.flag(self, "Server")
                 && get("/v1/catalog/datacenters") instanceof List<?> datacenters
                 && datacenters.size() > 1
                 && Fields.objects(object("/v1/connect/ca/roots").get("Roots")).stream()

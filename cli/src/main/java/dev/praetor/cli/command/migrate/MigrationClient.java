@@ -9,8 +9,6 @@ import dev.praetor.model.migration.MigrationOptionsCodec;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.migration.MigrationStatusCodec;
 import dev.praetor.model.wire.JsonException;
-import dev.praetor.model.wire.JsonMode;
-import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 
 /** Calls the migration API. Thread-safe. */
@@ -35,7 +33,7 @@ record MigrationClient(ConsulClient agent) {
 
     static MigrationStatus decode(AgentResponse response) throws ClientException {
         try {
-            return JsonReader.decode(response.requireSuccess().body(), MigrationStatusCodec.INSTANCE, JsonMode.LENIENT);
+            return response.decode(MigrationStatusCodec.INSTANCE);
         } catch (JsonException e) {
             throw new ClientException("invalid response: " + e.getMessage());
         }

@@ -1,7 +1,5 @@
 package dev.praetor.cli.command.migrate;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.Table;
@@ -14,9 +12,7 @@ final class StatusText {
     private StatusText() {}
 
     static String json(MigrationStatus status) {
-        return new String(
-                IndentedJson.write(JsonTree.parse(JsonWriter.encode(status, MigrationStatusCodec.INSTANCE)), "    "),
-                UTF_8);
+        return IndentedJson.text(JsonTree.parse(JsonWriter.encode(status, MigrationStatusCodec.INSTANCE)), "    ");
     }
 
     static String pretty(MigrationStatus status) {

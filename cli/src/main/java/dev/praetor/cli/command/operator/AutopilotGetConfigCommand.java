@@ -24,7 +24,7 @@ public final class AutopilotGetConfigCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
         try {
-            print(Fields.object(agent.get(requests.read(PATH, terminal)).json()), terminal.out());
+            print(agent.get(requests.read(PATH, terminal)).object(), terminal.out());
             return 0;
         } catch (ClientException e) {
             return terminal.fail("Error querying Autopilot configuration: " + e.getMessage());
@@ -32,18 +32,14 @@ public final class AutopilotGetConfigCommand implements Command {
     }
 
     private static void print(Map<String, @Nullable Object> settings, PrintStream out) {
-        out.println("CleanupDeadServers = " + flag(settings, "CleanupDeadServers"));
+        out.println("CleanupDeadServers = " + Fields.flag(settings, "CleanupDeadServers"));
         out.println("LastContactThreshold = " + Fields.text(settings, "LastContactThreshold"));
         out.println("MaxTrailingLogs = " + Fields.number(settings, "MaxTrailingLogs"));
         out.println("MinQuorum = " + Fields.number(settings, "MinQuorum"));
         out.println("ServerStabilizationTime = " + Fields.text(settings, "ServerStabilizationTime"));
         out.println("RedundancyZoneTag = " + GoQuote.quote(Fields.text(settings, "RedundancyZoneTag")));
-        out.println("DisableUpgradeMigration = " + flag(settings, "DisableUpgradeMigration"));
+        out.println("DisableUpgradeMigration = " + Fields.flag(settings, "DisableUpgradeMigration"));
         out.println("UpgradeVersionTag = " + GoQuote.quote(Fields.text(settings, "UpgradeVersionTag")));
-    }
-
-    private static boolean flag(Map<String, @Nullable Object> settings, String name) {
-        return Boolean.TRUE.equals(settings.get(name));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.operator;
 
 import dev.praetor.base.go.GoDuration;
-import dev.praetor.base.json.JsonText;
+import dev.praetor.base.json.JsonNumber;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
@@ -10,8 +10,8 @@ import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.terminal.Terminal;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,16 +48,14 @@ public final class AutopilotSetConfigCommand implements Command {
         Map<String, @Nullable Object> settings;
         try {
             Target target = requests.read(AutopilotGetConfigCommand.PATH, terminal);
-            settings = Fields.object(agent.get(target).json());
+            settings = agent.get(target).object();
         } catch (ClientException e) {
             return terminal.fail("Error querying Autopilot configuration: " + e.getMessage());
         }
         try {
             Target target = requests.inDatacenter(AutopilotGetConfigCommand.PATH)
                     .with("cas", Fields.number(settings, "ModifyIndex"));
-            byte[] body = updatedJson(settings).getBytes(StandardCharsets.UTF_8);
-            String response = agent.put(target, body).requireSuccess().text();
-            if (!response.contains("true")) {
+            if (!agent.put(target, updatedJson(settings)).isTrue()) {
                 return terminal.fail("Configuration could not be atomically updated, please try again");
             }
         } catch (ClientException e) {
@@ -68,8 +66,8 @@ public final class AutopilotSetConfigCommand implements Command {
     }
 
     /** Returns the current settings as JSON, overridden by the flags that are set. */
-    private String updatedJson(Map<String, @Nullable Object> current) {
-        Map<String, String> fields = new LinkedHashMap<>();
+    private byte[] updatedJson(Map<String, @Nullable Object> current) {
+        Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("CleanupDeadServers", flag(cleanup, current, "CleanupDeadServers"));
         fields.put("LastContactThreshold", duration(contact, current, "LastContactThreshold"));
         fields.put("MaxTrailingLogs", number(trailing, current, "MaxTrailingLogs"));
@@ -78,36 +76,25 @@ public final class AutopilotSetConfigCommand implements Command {
         fields.put("RedundancyZoneTag", text(zone, current, "RedundancyZoneTag"));
         fields.put("DisableUpgradeMigration", flag(migration, current, "DisableUpgradeMigration"));
         fields.put("UpgradeVersionTag", text(version, current, "UpgradeVersionTag"));
-        fields.put("CreateIndex", Fields.number(current, "CreateIndex"));
-        fields.put("ModifyIndex", Fields.number(current, "ModifyIndex"));
-        StringBuilder body = new StringBuilder();
-        fields.forEach((name, value) -> body.append(body.isEmpty() ? "{\"" : ",\"")
-                .append(name)
-                .append("\":")
-                .append(value));
-        return body.append('}').toString();
+        fields.put("CreateIndex", new JsonNumber(Fields.number(current, "CreateIndex")));
+        fields.put("ModifyIndex", new JsonNumber(Fields.number(current, "ModifyIndex")));
+        return IndentedJson.compact(fields);
     }
 
-    private static String flag(Setting<Boolean> setting, Map<String, @Nullable Object> current, String name) {
-        return String.valueOf(setting.isGiven() ? setting.get() : Boolean.TRUE.equals(current.get(name)));
+    private static boolean flag(Setting<Boolean> setting, Map<String, @Nullable Object> current, String name) {
+        return setting.isGiven() ? setting.get() : Fields.flag(current, name);
     }
 
-    private static String number(Setting<Long> setting, Map<String, @Nullable Object> current, String name) {
-        return setting.isGiven() ? Long.toUnsignedString(setting.get()) : Fields.number(current, name);
+    private static JsonNumber number(Setting<Long> setting, Map<String, @Nullable Object> current, String name) {
+        return new JsonNumber(setting.isGiven() ? Long.toUnsignedString(setting.get()) : Fields.number(current, name));
     }
 
     private static String duration(Setting<Duration> setting, Map<String, @Nullable Object> current, String name) {
-        return quoted(setting.isGiven() ? GoDuration.format(setting.get()) : Fields.text(current, name));
+        return setting.isGiven() ? GoDuration.format(setting.get()) : Fields.text(current, name);
     }
 
     private static String text(Setting<String> setting, Map<String, @Nullable Object> current, String name) {
-        return quoted(setting.isGiven() ? setting.get() : Fields.text(current, name));
-    }
-
-    private static String quoted(String text) {
-        StringBuilder out = new StringBuilder();
-        JsonText.quote(out, text);
-        return out.toString();
+        return setting.isGiven() ? setting.get() : Fields.text(current, name);
     }
 
     @Override

@@ -10,9 +10,9 @@ import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.format.LabelledLines;
 import dev.praetor.cli.format.SplitClusterWarning;
 import dev.praetor.cli.terminal.Terminal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,12 +44,10 @@ public final class AutopilotStateCommand implements Command {
         ConsulClient agent = requests.connect(arguments, terminal);
         try {
             Target target = requests.read("/v1/operator/autopilot/state", terminal);
-            Map<String, @Nullable Object> state =
-                    Fields.object(agent.get(target).json());
+            Map<String, @Nullable Object> state = agent.get(target).object();
             switch (format.get()) {
                 case "pretty" -> terminal.out().println(pretty(state));
-                case "json" ->
-                    terminal.out().println(new String(IndentedJson.write(state, "    "), StandardCharsets.UTF_8));
+                case "json" -> terminal.out().println(IndentedJson.text(state, "    "));
                 default -> {
                     return terminal.fail("Unknown format: " + format.get());
                 }
@@ -109,23 +107,14 @@ public final class AutopilotStateCommand implements Command {
 
     private static void append(StringBuilder out, String id, Map<String, @Nullable Object> server) {
         out.append("   ").append(id).append('\n');
+        LabelledLines lines = new LabelledLines(out, "      ", 17);
         for (String[] line : LINES) {
-            out.append("      ")
-                    .append(line[0])
-                    .append(':')
-                    .append(" ".repeat(16 - line[0].length()))
-                    .append(formatField(server, line[1]))
-                    .append('\n');
+            lines.line(line[0], formatField(server, line[1]));
         }
-        String zone = Fields.text(server, "RedundancyZone");
-        if (!zone.isEmpty()) {
-            out.append("      Redundancy Zone: ").append(zone).append('\n');
-        }
+        lines.lineIfAny("Redundancy Zone", Fields.text(server, "RedundancyZone"));
         List<String> missing = Fields.strings(server, "MissingFeatures");
         if (!missing.isEmpty()) {
-            out.append("      Needs Upgrade:   missing features ")
-                    .append(String.join(", ", missing))
-                    .append('\n');
+            lines.line("Needs Upgrade", "missing features " + String.join(", ", missing));
         }
         Map<String, @Nullable Object> meta = Fields.object(server.get("Meta"));
         if (!meta.isEmpty()) {

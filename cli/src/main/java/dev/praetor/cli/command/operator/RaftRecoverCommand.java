@@ -28,7 +28,7 @@ public final class RaftRecoverCommand implements Command {
         ConsulClient agent = requests.connect(terminal);
         Target target = requests.inDatacenter("/v1/praetor/recover");
         try {
-            Map<String, @Nullable Object> plan = Fields.object(agent.get(target).json());
+            Map<String, @Nullable Object> plan = agent.get(target).object();
             List<Map<String, @Nullable Object>> lost = Fields.objects(plan.get("Lost"));
             printPlan(Fields.objects(plan.get("Survivors")), lost, terminal);
             if (!yes.get()) {
@@ -38,9 +38,8 @@ public final class RaftRecoverCommand implements Command {
             terminal.out().flush();
             List<String> ids =
                     lost.stream().map(server -> Fields.text(server, "ID")).toList();
-            Map<String, @Nullable Object> result =
-                    Fields.object(agent.put(target, IndentedJson.write(Map.of("Lost", ids), ""))
-                            .json());
+            Map<String, @Nullable Object> result = agent.put(target, IndentedJson.write(Map.of("Lost", ids), ""))
+                    .object();
             terminal.out()
                     .println("Recovered. " + Fields.text(result, "Leader") + " is the leader, and saved a snapshot to "
                             + Fields.text(result, "Snapshot") + ".");

@@ -22,12 +22,10 @@ public final class RaftTransferLeaderCommand implements Command {
     public int run(List<String> arguments, Terminal terminal) {
         ConsulClient agent = requests.connect(arguments, terminal);
         Target target = requests.read("/v1/operator/raft/transfer-leader", terminal);
-        if (!id.get().isEmpty()) {
-            target.with("id", id.get());
-        }
+        target.withIfSet("id", id.get());
         try {
             Object response = agent.send("POST", target, new byte[0]).json();
-            if (!Boolean.TRUE.equals(Fields.object(response).get("Success"))) {
+            if (!Fields.flag(Fields.object(response), "Success")) {
                 throw new ClientException("the server reported a failure");
             }
         } catch (ClientException e) {

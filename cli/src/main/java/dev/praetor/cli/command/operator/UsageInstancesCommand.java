@@ -8,6 +8,7 @@ import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.format.Table;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,7 @@ public final class UsageInstancesCommand implements Command {
             target.with("global", "");
         }
         try {
-            Map<String, @Nullable Object> response =
-                    Fields.object(agent.get(target).json());
+            Map<String, @Nullable Object> response = agent.get(target).object();
             SortedMap<String, Map<String, @Nullable Object>> usage = new TreeMap<>();
             Fields.object(response.get("Usage")).forEach((name, each) -> usage.put(name, Fields.object(each)));
             terminal.out().print(text(usage));
@@ -60,17 +60,17 @@ public final class UsageInstancesCommand implements Command {
                     .append(" Billable Service Instances: ")
                     .append(Fields.number(each, "BillableServiceInstances"))
                     .append('\n'));
-            out.append("\nBillable Services\n").append(billable(usage));
-            out.append("\n\nNodes\n").append(nodes(usage)).append("\n\n");
+            out.append("\nBillable Services\n").append(billable(usage).tabbed());
+            out.append("\n\nNodes\n").append(nodes(usage).tabbed()).append("\n\n");
         }
         if (!billable.get()) {
-            out.append("Connect Services\n").append(connect(usage));
+            out.append("Connect Services\n").append(connect(usage).tabbed());
         }
         return out.toString();
     }
 
-    private UsageTable billable(SortedMap<String, Map<String, @Nullable Object>> usage) {
-        UsageTable table = new UsageTable();
+    private Table billable(SortedMap<String, Map<String, @Nullable Object>> usage) {
+        Table table = new Table();
         if (!allDatacenters.get()) {
             table.row("Services", "Service instances");
             usage.values()
@@ -86,8 +86,8 @@ public final class UsageInstancesCommand implements Command {
         return table;
     }
 
-    private static UsageTable nodes(SortedMap<String, Map<String, @Nullable Object>> usage) {
-        UsageTable table = new UsageTable();
+    private static Table nodes(SortedMap<String, Map<String, @Nullable Object>> usage) {
+        Table table = new Table();
         table.row("Datacenter", "Count", "", "");
         usage.forEach((name, each) -> table.row(name, Fields.number(each, "Nodes")));
         table.row("", "");
@@ -95,8 +95,8 @@ public final class UsageInstancesCommand implements Command {
         return table;
     }
 
-    private UsageTable connect(SortedMap<String, Map<String, @Nullable Object>> usage) {
-        UsageTable table = new UsageTable();
+    private Table connect(SortedMap<String, Map<String, @Nullable Object>> usage) {
+        Table table = new Table();
         if (!allDatacenters.get()) {
             table.row("Type", "Service instances");
             usage.values().forEach(each -> kinds(each).forEach((kind, count) -> table.row(kind, "" + count)));

@@ -16,8 +16,6 @@ import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringCodec;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonException;
-import dev.praetor.model.wire.JsonMode;
-import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -115,17 +113,7 @@ abstract class PeeringCommand implements Command {
             terminal.error().println("No peering with name " + name + " found.");
             return null;
         }
-        return decode(response, PeeringCodec.INSTANCE);
-    }
-
-    static <T> T decode(AgentResponse response, Codec<T> codec) throws ClientException {
-        return JsonReader.decode(response.requireSuccess().body(), codec, JsonMode.LENIENT);
-    }
-
-    static byte[] body(Map<String, ?> fields) {
-        JsonWriter out = new JsonWriter();
-        out.any(fields);
-        return out.toByteArray();
+        return response.decode(PeeringCodec.INSTANCE);
     }
 
     /** Encodes JSON on one line if the indentation is empty. */

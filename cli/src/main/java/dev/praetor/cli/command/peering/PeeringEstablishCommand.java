@@ -5,6 +5,8 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.JsonWriter;
 import java.util.Map;
 
 /** {@code peering establish}. */
@@ -28,7 +30,9 @@ final class PeeringEstablishCommand extends PeeringCommand {
         agent.send(
                         "POST",
                         target(new Target("/v1/peering/establish"), terminal),
-                        body(Map.of("PeerName", name.get(), "PeeringToken", token.get(), "Meta", meta.get())))
+                        JsonWriter.encode(
+                                Map.of("PeerName", name.get(), "PeeringToken", token.get(), "Meta", meta.get()),
+                                Codecs.ANY))
                 .requireSuccess();
         terminal.out().println("Successfully established peering connection with " + name.get());
         return 0;

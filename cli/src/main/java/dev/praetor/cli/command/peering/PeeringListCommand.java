@@ -26,7 +26,8 @@ final class PeeringListCommand extends PeeringCommand {
     @Override
     int execute(ConsulClient agent, Terminal terminal) throws ClientException {
         Codec<List<Peering>> codec = Codecs.list(PeeringCodec.INSTANCE);
-        List<Peering> peerings = decode(agent.get(target(new Target("/v1/peerings"), terminal)), codec);
+        List<Peering> peerings =
+                agent.get(target(new Target("/v1/peerings"), terminal)).decode(codec);
         if (printsJson()) {
             terminal.out().println(json(peerings, codec, ""));
         } else if (peerings.isEmpty()) {

@@ -7,6 +7,8 @@ import dev.praetor.cli.client.Target;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +42,19 @@ final class PeeringTokenCommand extends PeeringCommand {
         if (!addresses.get().isEmpty()) {
             request.put("ServerExternalAddresses", List.of(addresses.get().split(",", -1)));
         }
-        Object response = agent.send("POST", target(new Target("/v1/peering/token"), terminal), body(request))
+        Object response = agent.send(
+                        "POST",
+                        target(new Target("/v1/peering/token"), terminal),
+                        JsonWriter.encode(request, Codecs.ANY))
                 .json();
         String token = response instanceof Map<?, ?> fields ? String.valueOf(fields.get("PeeringToken")) : "";
         terminal.out()
                 .println(
-                        printsJson() ? new String(body(Map.of("PeeringToken", token)), StandardCharsets.UTF_8) : token);
+                        printsJson()
+                                ? new String(
+                                        JsonWriter.encode(Map.of("PeeringToken", token), Codecs.ANY),
+                                        StandardCharsets.UTF_8)
+                                : token);
         if (addresses.get().isEmpty()) {
             warnOfClosedPorts(agent, terminal);
         }
@@ -54,7 +63,7 @@ final class PeeringTokenCommand extends PeeringCommand {
 
     private static void warnOfClosedPorts(ConsulClient agent, Terminal terminal) throws ClientException {
         AgentResponse response = agent.get(new Target("/v1/praetor/grpc"));
-        String servers = response.status() == 200 ? Fields.text(Fields.object(response.json()), "ClosedToPeers") : "";
+        String servers = response.status() == 200 ? Fields.text(response.object(), "ClosedToPeers") : "";
         if (!servers.isEmpty()) {
             terminal.error()
                     .println("Warning: peers cannot reach the grpc_tls port of " + servers

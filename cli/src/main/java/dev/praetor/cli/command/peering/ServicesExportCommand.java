@@ -59,7 +59,7 @@ final class ServicesExportCommand extends PeeringCommand {
         AgentResponse response = agent.get(target(new Target("/v1/config/exported-services/default"), terminal));
         ExportedServicesConfigEntry entry = response.status() == 404
                 ? new ExportedServicesConfigEntryBuilder().name("default").build()
-                : decode(response, ExportedServicesConfigEntryCodec.INSTANCE);
+                : response.decode(ExportedServicesConfigEntryCodec.INSTANCE);
         ExportedServicesConfigEntry updated = ExportedServicesConfigEntryBuilder.from(entry)
                 .services(withConsumers(entry))
                 .hash(0)

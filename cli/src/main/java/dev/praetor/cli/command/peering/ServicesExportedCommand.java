@@ -32,7 +32,7 @@ final class ServicesExportedCommand extends PeeringCommand {
         Target target = target(new Target("/v1/exported-services"), terminal);
         Codec<List<ResolvedExport>> codec = Codecs.list(ResolvedExportCodec.INSTANCE);
         List<ResolvedExport> exports =
-                decode(agent.get(filter.get().isEmpty() ? target : target.with("filter", filter.get())), codec);
+                agent.get(target.withIfSet("filter", filter.get())).decode(codec);
         if (printsJson()) {
             terminal.out().println(json(exports, codec, "    "));
         } else if (exports.isEmpty()) {

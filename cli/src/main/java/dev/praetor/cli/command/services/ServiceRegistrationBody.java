@@ -2,6 +2,7 @@ package dev.praetor.cli.command.services;
 
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.base.json.JsonNumber;
+import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,16 +36,7 @@ final class ServiceRegistrationBody {
      * @param service the service as decoded from a file
      */
     static byte[] body(Map<String, Object> service) {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>(service);
-        List<Map<String, Object>> checks = ConfiguredDefinitions.checksOf(service);
-        all.remove("check");
-        all.remove("checks");
-        Map<String, @Nullable Object> body = struct(all);
-        if (!checks.isEmpty()) {
-            body.put(
-                    "Checks",
-                    checks.stream().map(ServiceRegistrationBody::check).toList());
-        }
+        Map<String, @Nullable Object> body = service(service);
         Map<String, @Nullable Object> weights = new LinkedHashMap<>(Map.of("Passing", 1L, "Warning", 1L));
         if (body.get("Weights") instanceof Map<?, ?> source) {
             source.forEach((name, weight) -> weights.put(String.valueOf(name), weight));
@@ -54,9 +46,7 @@ final class ServiceRegistrationBody {
     }
 
     static byte[] json(Map<String, @Nullable Object> body) {
-        JsonWriter out = new JsonWriter();
-        out.any(body);
-        return out.toByteArray();
+        return JsonWriter.encode(body, Codecs.ANY);
     }
 
     private static Map<String, @Nullable Object> check(Map<String, Object> check) {
@@ -88,7 +78,7 @@ final class ServiceRegistrationBody {
             return converted;
         }
         if (key.equals("sidecar_service") && value instanceof Map<?, ?> sidecar) {
-            return sidecar(sidecar);
+            return service(sidecar);
         }
         return switch (value) {
             case Map<?, ?> map -> struct(map);
@@ -115,9 +105,9 @@ final class ServiceRegistrationBody {
         };
     }
 
-    private static Map<String, @Nullable Object> sidecar(Map<?, ?> sidecar) {
+    private static Map<String, @Nullable Object> service(Map<?, ?> service) {
         Map<String, Object> source = new LinkedHashMap<>();
-        sidecar.forEach((key, value) -> source.put(String.valueOf(key), value));
+        service.forEach((key, value) -> source.put(String.valueOf(key), value));
         List<Map<String, Object>> checks = ConfiguredDefinitions.checksOf(source);
         source.remove("check");
         source.remove("checks");

@@ -78,9 +78,7 @@ public final class ServicesDeregisterCommand implements Command {
                 continue;
             }
             try {
-                agent.put(
-                                requests.applyScope(new Target("/v1/agent/service/deregister/", serviceId), terminal),
-                                new byte[0])
+                agent.put(requests.applyScope(new Target("/v1/agent/service/deregister/", serviceId), terminal))
                         .requireSuccess();
             } catch (ClientException e) {
                 return terminal.fail("Error deregistering service \"" + name + "\": " + e.getMessage());

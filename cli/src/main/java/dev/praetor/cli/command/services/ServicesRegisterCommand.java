@@ -1,12 +1,15 @@
 package dev.praetor.cli.command.services;
 
 import dev.praetor.agent.config.ConfigException;
+import dev.praetor.base.go.GoHostPort;
+import dev.praetor.base.go.GoParseException;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +57,7 @@ public final class ServicesRegisterCommand implements Command {
                             .toList();
         } catch (ConfigException e) {
             return terminal.fail("Error: " + e.textWithAdvice());
-        } catch (IllegalArgumentException e) {
+        } catch (GoParseException e) {
             return terminal.fail("Invalid Tagged address: " + e.getMessage());
         }
         return register(requests.connect(terminal), bodies, terminal);
@@ -75,22 +78,22 @@ public final class ServicesRegisterCommand implements Command {
 
     private Map<String, @Nullable Object> fromFlags() {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
-        putIfSet(body, "Kind", kind);
-        putIfSet(body, "ID", id);
-        putIfSet(body, "Name", name);
+        Fields.putIfSet(body, "Kind", kind.get());
+        Fields.putIfSet(body, "ID", id.get());
+        Fields.putIfSet(body, "Name", name.get());
         if (!tags.get().isEmpty()) {
             body.put("Tags", tags.get());
         }
         if (port.get() != 0) {
             body.put("Port", port.get());
         }
-        putIfSet(body, "Address", address);
-        putIfSet(body, "SocketPath", socket);
+        Fields.putIfSet(body, "Address", address.get());
+        Fields.putIfSet(body, "SocketPath", socket.get());
         if (!taggedAddresses.get().isEmpty()) {
             Map<String, Object> all = new TreeMap<>();
             taggedAddresses.get().forEach((tag, value) -> {
-                TaggedAddress parsed = TaggedAddress.parse(value);
-                all.put(tag, Map.of("Address", parsed.host(), "Port", (long) parsed.port()));
+                GoHostPort parsed = GoHostPort.split(value);
+                all.put(tag, Map.of("Address", parsed.host(), "Port", (long) FlagSet.parseInt(parsed.port())));
             });
             body.put("TaggedAddresses", all);
         }
@@ -98,12 +101,6 @@ public final class ServicesRegisterCommand implements Command {
             body.put("Meta", meta.get());
         }
         return body;
-    }
-
-    private static void putIfSet(Map<String, @Nullable Object> body, String key, Setting<String> setting) {
-        if (!setting.get().isEmpty()) {
-            body.put(key, setting.get());
-        }
     }
 
     @Override

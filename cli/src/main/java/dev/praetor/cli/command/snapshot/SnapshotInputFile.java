@@ -6,7 +6,6 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Opens snapshot files, reporting errors with Go's wording. */
@@ -29,8 +28,6 @@ final class SnapshotInputFile {
         }
         try {
             return new BufferedInputStream(Files.newInputStream(file), 1 << 16);
-        } catch (NoSuchFileException missing) {
-            throw new IOException("open " + name + ": no such file or directory", missing);
         } catch (IOException cause) {
             throw new IOException("open " + name + ": " + FileErrors.reason(cause), cause);
         }

@@ -52,7 +52,7 @@ public final class SnapshotSaveCommand implements Command {
         try (UnverifiedFile unverified = new UnverifiedFile(name)) {
             Target target = requests.read(PATH, terminal);
             try (Progress progress = Progress.start(terminal, done -> "Saving snapshot: " + Progress.bytes(done, 0))) {
-                unverified.writeBuffered(client.get(target, progress.counting(unverified))
+                unverified.write(client.get(target, progress.counting(unverified))
                         .requireSuccess()
                         .body());
             } catch (ClientException e) {
@@ -95,7 +95,7 @@ public final class SnapshotSaveCommand implements Command {
     /** Returns the file name with the {@code -append-filename} values inserted before the extension. */
     private String appendToFileName(ConsulClient client, String file) throws ClientException {
         Map<String, @Nullable Object> self =
-                Fields.object(client.get(new Target("/v1/agent/self")).json());
+                client.get(new Target("/v1/agent/self")).object();
         Map<String, @Nullable Object> config = Fields.object(self.get("Config"));
         List<String> parts = List.of(append.get().split(",", -1));
         String suffix = (parts.contains("version") ? "-" + Fields.text(config, "Version") : "")

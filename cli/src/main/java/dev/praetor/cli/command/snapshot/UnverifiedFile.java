@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +44,6 @@ final class UnverifiedFile extends OutputStream {
         try {
             out = DurableFile.open(Path.of(target), Path.of(name));
             return out;
-        } catch (NoSuchFileException missing) {
-            error = "open " + name + ": no such file or directory";
-            throw new IOException(error, missing);
         } catch (IOException cause) {
             error = "open " + name + ": " + FileErrors.reason(cause);
             throw new IOException(error, cause);
@@ -68,11 +64,6 @@ final class UnverifiedFile extends OutputStream {
             error = "write " + name + ": " + FileErrors.reason(cause);
             throw cause;
         }
-    }
-
-    /** Writes a response body that was not streamed. */
-    void writeBuffered(byte[] bytes) throws IOException {
-        write(bytes, 0, bytes.length);
     }
 
     /** Returns the name of the temporary file, creating it if nothing was written. */

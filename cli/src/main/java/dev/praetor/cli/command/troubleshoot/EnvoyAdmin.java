@@ -39,7 +39,7 @@ record EnvoyAdmin(ConsulClient client) {
 
     private Node get(Target target) throws ClientException {
         try {
-            return new Node(Fields.object(client.get(target).json()));
+            return new Node(client.get(target).object());
         } catch (ClientException e) {
             throw new ClientException("Failed to read Envoy's admin API: " + e.getMessage()
                     + "\nCheck that Envoy is running and that -envoy-admin-endpoint matches its -admin-bind address.");

@@ -21,6 +21,6 @@ record Node(Map<String, @Nullable Object> fields) {
     }
 
     boolean isTrue(String name) {
-        return Boolean.TRUE.equals(fields.get(name));
+        return Fields.flag(fields, name);
     }
 }

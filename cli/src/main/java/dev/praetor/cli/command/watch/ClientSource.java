@@ -20,9 +20,7 @@ record ClientSource(ConsulClient agent, ScopeFlags scope, Terminal terminal) imp
         WatchQuery request = plan.request();
         Target target = new Target(request.path());
         request.parameters().forEach(each -> target.add(each.name(), each.value()));
-        if (!last.isEmpty()) {
-            target.with("index", last);
-        }
+        target.withIfSet("index", last);
         try {
             AgentResponse response = agent.get(scope.applyScopeAndStale(target, terminal));
             return new WatchResponse(

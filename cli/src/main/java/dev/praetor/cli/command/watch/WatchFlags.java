@@ -3,9 +3,11 @@ package dev.praetor.cli.command.watch;
 import dev.praetor.agent.watch.WatchException;
 import dev.praetor.agent.watch.WatchFormat;
 import dev.praetor.agent.watch.WatchPlan;
-import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.go.GoNumbers;
+import dev.praetor.base.go.GoParseException;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
+import dev.praetor.cli.format.Fields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,35 +62,27 @@ final class WatchFlags {
 
     private Map<String, Object> parameters() throws WatchException {
         Map<String, Object> parameters = new LinkedHashMap<>();
-        put(parameters, "type", type);
-        put(parameters, "key", key);
-        put(parameters, "prefix", prefix);
-        put(parameters, "service", service);
+        Fields.putIfSet(parameters, "type", type.get());
+        Fields.putIfSet(parameters, "key", key.get());
+        Fields.putIfSet(parameters, "prefix", prefix.get());
+        Fields.putIfSet(parameters, "service", service.get());
         if (!tags.get().isEmpty()) {
             parameters.put("tag", tags.get());
         }
         if (!passingOnly.get().isEmpty()) {
             parameters.put("passingonly", isTrue(passingOnly.get()));
         }
-        put(parameters, "state", state);
-        put(parameters, "name", name);
-        put(parameters, "filter", filter);
+        Fields.putIfSet(parameters, "state", state.get());
+        Fields.putIfSet(parameters, "name", name.get());
+        Fields.putIfSet(parameters, "filter", filter.get());
         return parameters;
     }
 
     private static boolean isTrue(String text) throws WatchException {
-        return switch (text) {
-            case "1", "t", "T", "true", "TRUE", "True" -> true;
-            case "0", "f", "F", "false", "FALSE", "False" -> false;
-            default ->
-                throw new WatchException("Failed to parse passingonly flag: strconv.ParseBool: parsing "
-                        + GoQuote.quote(text) + ": invalid syntax");
-        };
-    }
-
-    private static void put(Map<String, Object> parameters, String name, Setting<String> value) {
-        if (!value.get().isEmpty()) {
-            parameters.put(name, value.get());
+        try {
+            return GoNumbers.parseBool(text);
+        } catch (GoParseException e) {
+            throw new WatchException("Failed to parse passingonly flag: " + e.getMessage());
         }
     }
 }

@@ -16,9 +16,7 @@ public final class BindingRuleListCommand extends AclCommand {
     @Override
     protected void execute(AclAgent agent) throws AclFailure {
         Target target = new Target("/v1/acl/binding-rules");
-        if (!method.get().isEmpty()) {
-            target.with("authmethod", method.get());
-        }
+        target.withIfSet("authmethod", method.get());
         output.print(agent, agent.list(target, "Failed to retrieve the binding rule list"), new BindingRuleView());
     }
 

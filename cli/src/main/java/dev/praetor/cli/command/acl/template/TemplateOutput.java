@@ -8,7 +8,6 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.JsonLayout;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +34,7 @@ final class TemplateOutput {
     void print(AclAgent agent, Map<String, @Nullable Object> tree, String text) throws AclFailure {
         switch (format.get()) {
             case "pretty" -> agent.terminal().out().println(text);
-            case "json" ->
-                agent.terminal().out().println(new String(IndentedJson.write(tree, "    "), StandardCharsets.UTF_8));
+            case "json" -> agent.terminal().out().println(IndentedJson.text(tree, "    "));
             default -> throw new AclFailure("unknown format: " + GoQuote.quote(format.get()));
         }
     }

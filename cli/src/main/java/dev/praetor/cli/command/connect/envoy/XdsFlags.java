@@ -64,7 +64,7 @@ final class XdsFlags {
         String clusterCa = "";
         AgentResponse enrolled = target.isEmpty() ? agent.get(new Target("/v1/praetor/grpc")) : null;
         if (enrolled != null && enrolled.status() == 200) {
-            Map<String, @Nullable Object> listeners = Fields.object(enrolled.json());
+            Map<String, @Nullable Object> listeners = enrolled.object();
             String plaintext = Fields.text(listeners, "Plaintext");
             String tls = Fields.text(listeners, "TLS");
             if (plaintext.isEmpty() && tls.isEmpty()) {

@@ -5,7 +5,6 @@ import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
-import dev.praetor.cli.format.Fields;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
@@ -46,7 +45,7 @@ final class AgentWatch {
             try {
                 AgentResponse response = agent.get(
                         version.isEmpty() ? target.get() : target.get().with(parameter, version));
-                Map<String, @Nullable Object> body = Fields.object(response.json());
+                Map<String, @Nullable Object> body = response.object();
                 if (!Arrays.equals(applied, response.body())) {
                     handler.accept(body);
                     applied = response.body();

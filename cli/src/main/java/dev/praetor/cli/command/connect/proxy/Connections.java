@@ -5,8 +5,8 @@ import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.Fields;
+import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.model.connect.SpiffeId;
-import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
@@ -37,12 +37,10 @@ record Connections(ConsulClient agent, String service, ServiceTls tls) {
     private void serveInbound(ProxyConfig.Inbound inbound, Socket accepted, Socket local)
             throws IOException, ClientException, InterruptedException {
         ServiceTls.Secured client = tls.accept(accepted, inbound.handshakeMillis());
-        JsonWriter request = new JsonWriter();
-        request.any(
+        byte[] request = IndentedJson.compact(
                 Map.of("Target", service, "ClientCertURI", client.peer().uri(), "ClientCertSerial", client.serial()));
-        Map<String, @Nullable Object> decision =
-                Fields.object(agent.send("POST", new Target("/v1/agent/connect/authorize"), request.toByteArray())
-                        .json());
+        Map<String, @Nullable Object> decision = agent.send("POST", new Target("/v1/agent/connect/authorize"), request)
+                .object();
         if (!Objects.equals(decision.get("Authorized"), true)) {
             throw new IOException(
                     "connection from " + client.peer().service() + " denied: " + Fields.text(decision, "Reason"));
@@ -84,9 +82,7 @@ record Connections(ConsulClient agent, String service, ServiceTls tls) {
                 ? new Target("/v1/query/", upstream.name() + "/execute").with("connect", "true")
                 : new Target("/v1/health/connect/", upstream.name()).with("passing", "1");
         target.with("stale", "");
-        if (!upstream.datacenter().isEmpty()) {
-            target.with("dc", upstream.datacenter());
-        }
+        target.withIfSet("dc", upstream.datacenter());
         Object body = agent.get(target).json();
         return Fields.objects(upstream.query() ? Fields.object(body).get("Nodes") : body);
     }

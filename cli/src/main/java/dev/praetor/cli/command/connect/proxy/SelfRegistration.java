@@ -4,8 +4,8 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.wire.JsonWriter;
 import java.time.Duration;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -25,8 +25,7 @@ final class SelfRegistration implements AutoCloseable {
     SelfRegistration(ConsulClient agent, String service, ProxyConfig.Endpoint address, String suffix) {
         this.agent = agent;
         this.id = service + "-proxy" + (suffix.isEmpty() ? "" : "-" + suffix);
-        JsonWriter out = new JsonWriter();
-        out.any(Map.of(
+        this.definition = IndentedJson.compact(Map.of(
                 "Kind",
                 "connect-proxy",
                 "ID",
@@ -49,7 +48,6 @@ final class SelfRegistration implements AutoCloseable {
                         GoDuration.format(TTL),
                         "Status",
                         HealthCheck.PASSING)));
-        this.definition = out.toByteArray();
     }
 
     void start() {
