@@ -50,7 +50,7 @@ final class ConsulMembership {
         if (servers.isEmpty()) {
             throw new IOException("no Consul server is alive in the LAN pool; join Consul's datacenter first");
         }
-        new RpcPreflight(context, consul, servers.getFirst().rpcAddress(), token).check();
+        new RpcPreflight(context, consul, servers.getFirst().rpcAddress()).check(token);
         for (ServerMember server : servers) {
             if (peers(server.rpcAddress(), token)
                     .noneMatch(peer -> peer.id().equals(context.settings().nodeId()))) {

@@ -36,16 +36,15 @@ import org.jspecify.annotations.Nullable;
  * Runs the {@link Preflight} checks on a Praetor server. The rehearsal checks the snapshot.
  *
  * @param server the Consul server to query
- * @param token the operator's token
  */
-public record RpcPreflight(ServerContext context, ConsulServers consul, ServerAddress server, String token) {
+public record RpcPreflight(ServerContext context, ConsulServers consul, ServerAddress server) {
 
     /**
      * Blocks until the checks have passed.
      *
      * @throws IOException if the datacenter cannot be taken over, or a check cannot run
      */
-    public void check() throws IOException {
+    public void check(String token) throws IOException {
         List<LanAgent> agents = members(context.pools().lan());
         // Another release may not understand the calls.
         require(Preflight.version(agents, members(context.pools().wan())));
