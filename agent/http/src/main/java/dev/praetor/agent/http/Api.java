@@ -36,6 +36,11 @@ public record Api(
         return this::callTranslating;
     }
 
+    /** Calls a method through the {@link #router} on behalf of the client that sent {@code request}. */
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q call, Request request) {
+        return callTranslating(method, call, parameters().caller(request));
+    }
+
     /** Like {@link #router}, for methods that Consul lacks. Reports a 501 if the servers do not have the method. */
     public Router praetorRouter() {
         return this::callPraetor;

@@ -26,8 +26,7 @@ public record DatacenterRead<R>(
         QueryOptions options = common.options(request);
         DCSpecificRequest rpcRequest =
                 new DCSpecificRequest(common.datacenter(request), null, QuerySourceCodec.ZERO, "", options);
-        return api.router()
-                .call(method, rpcRequest, common.caller(request))
+        return api.call(method, rpcRequest, request)
                 .map(response -> toResponse.apply(response.value()));
     }
 }

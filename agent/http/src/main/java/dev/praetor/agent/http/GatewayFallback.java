@@ -32,8 +32,7 @@ public final class GatewayFallback {
                         .filter("")
                         .build())
                 .build();
-        return api.router()
-                .call(CatalogMethods.SERVICE_NODES, call, common.caller(request))
+        return api.call(CatalogMethods.SERVICE_NODES, call, request)
                 .map(response ->
                         Responses.EMPTY_LIST.with(headers.apply(response.value().meta())));
     }

@@ -25,8 +25,7 @@ public record NodeRead<R>(
         String node = request.requiredArgument("Missing node name");
         boolean merge = request.parameters().has("merge-central-config");
         NodeSpecificRequest rpcRequest = new NodeSpecificRequest(common.datacenter(request), node, "", merge, options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(method, rpcRequest, common.caller(request))
-                .map(result -> response.apply(result, options)));
+        return QueryMetaHeaders.onFailure(
+                api.call(method, rpcRequest, request).map(result -> response.apply(result, options)));
     }
 }

@@ -46,7 +46,7 @@ record AclApi(Api api, CommonParameters common, AclGuard guard) {
     }
 
     <Q, R> Reply<R> call(Method<Q, R> method, Q args, Request request) {
-        return api.router().call(method, args, common.caller(request)).map(response -> response.value());
+        return api.call(method, args, request).map(response -> response.value());
     }
 
     WriteRequest writeRequest(Request request) {

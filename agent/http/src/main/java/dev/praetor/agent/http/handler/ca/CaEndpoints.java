@@ -69,8 +69,7 @@ public final class CaEndpoints {
         if (!TRUE.contains(pem) && !FALSE.contains(pem)) {
             throw new HttpError(400, "The 'pem' query parameter must be a boolean value");
         }
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(ConnectCaMethods.ROOTS, query, common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(ConnectCaMethods.ROOTS, query, request)
                 .map(RpcResponse::value)
                 .map(roots -> TRUE.contains(pem)
                         ? chain(roots)
@@ -88,8 +87,7 @@ public final class CaEndpoints {
     }
 
     private Reply<Response> configuration(Request request) {
-        return api.router()
-                .call(ConnectCaMethods.CONFIGURATION_GET, query(request), common.caller(request))
+        return api.call(ConnectCaMethods.CONFIGURATION_GET, query(request), request)
                 .map(response -> Response.json(JsonWriter.encode(response.value(), CAConfigurationCodec.INSTANCE)));
     }
 
@@ -98,8 +96,7 @@ public final class CaEndpoints {
                 request, CAConfigurationCodec.INSTANCE, "Request decode failed: ", CAConfigurationCodec.ZERO);
         CARequest call = new CARequest(
                 "", common.datacenter(request), 0, null, config, null, new WriteRequest(common.token(request)));
-        return api.router()
-                .call(ConnectCaMethods.CONFIGURATION_SET, call, common.caller(request))
+        return api.call(ConnectCaMethods.CONFIGURATION_SET, call, request)
                 .map(_ -> Response.empty())
                 .otherwise(cause -> Reply.failed(
                         ErrorCode.of(cause) == ErrorCode.CA_STATE_READ_ONLY

@@ -24,23 +24,15 @@ import java.util.List;
  * wait, datacenter and namespace. As in Consul, an error about conflicting consistency parameters is followed by the
  * list. With {@code cached}, returns the cached list while it is fresh.
  */
-final class CatalogDatacenters implements Handler {
+record CatalogDatacenters(Api api) implements Handler {
     private static final CacheRequest<DatacentersRequest, List<String>> REQUEST =
             CacheRequest.simple(CatalogMethods.LIST_DATACENTERS, DatacentersRequest::new);
-
-    private final Api api;
-    private final CommonParameters common;
-
-    CatalogDatacenters(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
 
     @Override
     public Reply<Response> handle(Request request) {
         QueryOptions options;
         try {
-            options = common.consistency(request);
+            options = api.parameters().consistency(request);
         } catch (HttpError error) {
             return call(request, defaultOptions())
                     .map(list -> rejected(
@@ -54,6 +46,7 @@ final class CatalogDatacenters implements Handler {
     }
 
     private Reply<Response> call(Request request, QueryOptions options) {
+        CommonParameters common = api.parameters();
         QueryOptions requested =
                 QueryOptionsBuilder.from(options).token(common.token(request)).build();
         return CachedReads.serve(

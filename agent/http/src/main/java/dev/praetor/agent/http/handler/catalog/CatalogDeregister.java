@@ -16,25 +16,18 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.CatalogMethods;
 
 /** {@code PUT /v1/catalog/deregister}: removes a check, a service or a node (http-api.md row 69). */
-final class CatalogDeregister implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CatalogDeregister(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CatalogDeregister(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         DeregisterRequest body = read(request);
         DeregisterRequest call = DeregisterRequestBuilder.from(body)
                 .datacenter(body.datacenter().isEmpty() ? api.datacenter() : body.datacenter())
                 .writeRequest(WriteRequest.reportingIndex(common.token(request)))
                 .build();
-        return api.router()
-                .call(CatalogMethods.DEREGISTER, call, common.caller(request))
+        return api.call(CatalogMethods.DEREGISTER, call, request)
                 .map(response -> Responses.withIndex(Responses.TRUE, response));
     }
 

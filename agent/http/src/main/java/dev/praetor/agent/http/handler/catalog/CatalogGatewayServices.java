@@ -22,17 +22,11 @@ import java.util.Objects;
  * {@code GET /v1/catalog/gateway-services/<gateway>}: the services of a gateway (http-api.md row 77). The list is empty
  * until all servers support gateways.
  */
-final class CatalogGatewayServices implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CatalogGatewayServices(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CatalogGatewayServices(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         if (request.argument().isEmpty()) {
@@ -43,8 +37,7 @@ final class CatalogGatewayServices implements Handler {
                 .serviceName(request.argumentText())
                 .options(options)
                 .build();
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(GatewayMethods.GATEWAY_SERVICES, call, common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(GatewayMethods.GATEWAY_SERVICES, call, request)
                 .map(response -> Response.json(JsonLists.encode(
                                 Objects.requireNonNullElse(response.value().services(), List.of()),
                                 GatewayServiceCodec.INSTANCE))

@@ -16,14 +16,7 @@ import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.RpcResponse;
 
 /** {@code GET /v1/catalog/nodes}: all nodes (http-api.md row 71). Ignores a namespace and rejects a partition. */
-final class CatalogNodes implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CatalogNodes(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CatalogNodes(Api api) implements Handler {
 
     private enum EncodingKey {
         NODES
@@ -31,13 +24,13 @@ final class CatalogNodes implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectPartition(request);
         QueryOptions options = common.options(request);
         DCSpecificRequest call = new DCSpecificRequest(
                 common.datacenter(request), CommonParameters.nodeMeta(request), common.source(request), "", options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(CatalogMethods.LIST_NODES, call, common.caller(request))
-                .map(response -> response(response, options)));
+        return QueryMetaHeaders.onFailure(
+                api.call(CatalogMethods.LIST_NODES, call, request).map(response -> response(response, options)));
     }
 
     private static Response response(RpcResponse<IndexedNodes> response, QueryOptions options) {

@@ -16,25 +16,18 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.CatalogMethods;
 
 /** {@code PUT /v1/catalog/register}: writes a node, a service and checks (http-api.md row 68). */
-final class CatalogRegister implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CatalogRegister(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CatalogRegister(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         RegisterRequest body = read(request);
         RegisterRequest call = RegisterRequestBuilder.from(body)
                 .datacenter(body.datacenter().isEmpty() ? api.datacenter() : body.datacenter())
                 .writeRequest(WriteRequest.reportingIndex(common.token(request)))
                 .build();
-        return api.router()
-                .call(CatalogMethods.REGISTER, call, common.caller(request))
+        return api.call(CatalogMethods.REGISTER, call, request)
                 .map(response -> Responses.withIndex(Responses.TRUE, response));
     }
 

@@ -26,16 +26,7 @@ import java.util.Map;
  * {@code GET /v1/catalog/service/<name>} and {@code /v1/catalog/connect/<name>}: the instances of a service, or its
  * mesh endpoints (http-api.md rows 73 and 74).
  */
-final class CatalogServiceNodes implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-    private final boolean connect;
-
-    CatalogServiceNodes(Api api, boolean connect) {
-        this.api = api;
-        this.common = api.parameters();
-        this.connect = connect;
-    }
+record CatalogServiceNodes(Api api, boolean connect) implements Handler {
 
     private enum EncodingKey {
         SERVICE_NODES,
@@ -44,6 +35,7 @@ final class CatalogServiceNodes implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String service = request.requiredArgument("Missing service name");

@@ -21,14 +21,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /v1/catalog/services}: the names of all services with the union of their tags (http-api.md row 72). */
-final class CatalogServices implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CatalogServices(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CatalogServices(Api api) implements Handler {
 
     private enum EncodingKey {
         SERVICES
@@ -36,6 +29,7 @@ final class CatalogServices implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         DCSpecificRequest call = new DCSpecificRequest(

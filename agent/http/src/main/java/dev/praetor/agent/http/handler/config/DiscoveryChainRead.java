@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** {@code GET} and {@code POST /v1/discovery-chain/<service>}: the compiled chain (http-api.md rows 140, 141). */
-final class DiscoveryChainRead implements Handler {
+record DiscoveryChainRead(Api api) implements Handler {
 
     private static final String FAILED = "Request decoding failed: ";
     private static final Set<String> GATEWAY_MODES = Set.of("", "none", "local", "remote");
@@ -37,16 +37,9 @@ final class DiscoveryChainRead implements Handler {
         CHAIN
     }
 
-    private final Api api;
-    private final CommonParameters common;
-
-    DiscoveryChainRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         String service = request.requiredArgument("Missing chain name");
         common.rejectEnterprise(request);

@@ -23,20 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code PUT /v1/praetor/config}: writes an array of entries atomically or, with {@code dry-run}, only tries to. */
-final class EntryBatchWrite implements Handler {
+record EntryBatchWrite(Api api) implements Handler {
 
     private static final String FAILED = "Request decoding failed: ";
 
-    private final Api api;
-    private final CommonParameters common;
-
-    EntryBatchWrite(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         if (request.parameters().has("cas")) {
             throw new HttpError(400, "The cas parameter applies only to single writes; use PUT /v1/config");
@@ -50,8 +43,7 @@ final class EntryBatchWrite implements Handler {
         if (exceeded != null) {
             throw new HttpError(413, exceeded);
         }
-        return api.router()
-                .call(ConfigMethods.APPLY_BATCH, call, common.caller(request))
+        return api.call(ConfigMethods.APPLY_BATCH, call, request)
                 .map(response -> Responses.withIndex(
                         new Response(
                                 response.value().rejected() ? 409 : 200,

@@ -19,20 +19,13 @@ import dev.praetor.protocol.ConfigMethods;
 import java.util.Objects;
 
 /** {@code DELETE /v1/config/<kind>/<name>} (http-api.md row 139). */
-final class EntryDelete implements Handler {
+record EntryDelete(Api api) implements Handler {
 
     private static final byte[] EMPTY_OBJECT = {'{', '}'};
 
-    private final Api api;
-    private final CommonParameters common;
-
-    EntryDelete(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         EntryPath path = EntryPath.of(request);
         if (path.name() == null) {
@@ -51,8 +44,7 @@ final class EntryDelete implements Handler {
                 isCas ? ConfigEntryRequest.DELETE_CAS : ConfigEntryRequest.DELETE,
                 isCas ? entry.withHashAndIndex(0, new RaftIndex(0, Unsigned64.parseOrFail(cas))) : entry,
                 WriteRequest.reportingIndex(common.token(request)));
-        return api.router()
-                .call(ConfigMethods.DELETE, call, common.caller(request))
+        return api.call(ConfigMethods.DELETE, call, request)
                 .map(response -> Responses.withIndex(
                         isCas ? Responses.of(response.value().deleted()) : Response.json(EMPTY_OBJECT), response));
     }

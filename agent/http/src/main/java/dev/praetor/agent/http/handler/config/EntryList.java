@@ -16,29 +16,20 @@ import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcResponse;
 
 /** {@code GET /v1/config/<kind>}: the entries of a kind, by name (http-api.md row 137). */
-final class EntryList implements Handler {
+record EntryList(Api api) implements Handler {
 
     private enum EncodingKey {
         ENTRIES
     }
 
-    private final Api api;
-    private final CommonParameters common;
-
-    EntryList(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         ConfigEntryQuery call =
                 new ConfigEntryQuery(EntryPath.of(request).kind(), "", common.datacenter(request), options);
-        return api.router()
-                .call(ConfigMethods.LIST, call, common.caller(request))
-                .map(EntryList::response);
+        return api.call(ConfigMethods.LIST, call, request).map(EntryList::response);
     }
 
     private static Response response(RpcResponse<IndexedConfigEntries> response) {

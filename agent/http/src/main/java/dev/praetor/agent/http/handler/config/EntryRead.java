@@ -18,30 +18,21 @@ import dev.praetor.protocol.RpcResponse;
 import java.util.Objects;
 
 /** {@code GET /v1/config/<kind>/<name>}: one entry (http-api.md row 138). */
-final class EntryRead implements Handler {
+record EntryRead(Api api) implements Handler {
 
     private enum EncodingKey {
         ENTRY
     }
 
-    private final Api api;
-    private final CommonParameters common;
-
-    EntryRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         EntryPath path = EntryPath.of(request);
         ConfigEntryQuery call = new ConfigEntryQuery(
                 path.kind(), Objects.requireNonNullElse(path.name(), ""), common.datacenter(request), options);
-        return api.router()
-                .call(ConfigMethods.GET, call, common.caller(request))
-                .map(response -> response(response, call));
+        return api.call(ConfigMethods.GET, call, request).map(response -> response(response, call));
     }
 
     private static Response response(RpcResponse<ConfigEntryResponse> result, ConfigEntryQuery call) {

@@ -23,20 +23,13 @@ import java.util.List;
 import java.util.Objects;
 
 /** {@code PUT /v1/config}: writes an entry (http-api.md row 136). */
-final class EntryWrite implements Handler {
+record EntryWrite(Api api) implements Handler {
 
     private static final String FAILED = "Request decoding failed: ";
 
-    private final Api api;
-    private final CommonParameters common;
-
-    EntryWrite(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         ConfigEntry entry = entry(request);
         byte[] cas = Objects.requireNonNullElse(request.parameters().firstBytes("cas"), new byte[0]);
@@ -46,8 +39,7 @@ final class EntryWrite implements Handler {
                 isCas ? ConfigEntryRequest.UPSERT_CAS : ConfigEntryRequest.UPSERT,
                 isCas ? entry.withHashAndIndex(0, new RaftIndex(0, Unsigned64.parseOrFail(cas))) : entry,
                 WriteRequest.reportingIndex(common.token(request)));
-        return api.router()
-                .call(ConfigMethods.APPLY, call, common.caller(request))
+        return api.call(ConfigMethods.APPLY, call, request)
                 .map(response -> Responses.withIndex(Responses.of(response.value()), response)
                         .with(warnings(entry)));
     }

@@ -1,7 +1,6 @@
 package dev.praetor.agent.http.handler.coordinate;
 
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.Request;
@@ -15,19 +14,11 @@ import dev.praetor.protocol.Nothing;
  * {@code GET /v1/coordinate/datacenters}: the coordinates of the servers in all datacenters (http-api.md row 103).
  * Ignores all parameters.
  */
-final class CoordinateDatacenters implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CoordinateDatacenters(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CoordinateDatacenters(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
-        return api.router()
-                .call(CoordinateMethods.LIST_DATACENTERS, Nothing.INSTANCE, common.caller(request))
+        return api.call(CoordinateMethods.LIST_DATACENTERS, Nothing.INSTANCE, request)
                 .map(response -> Response.json(JsonLists.encode(response.value(), DatacenterMapCodec.INSTANCE)));
     }
 }

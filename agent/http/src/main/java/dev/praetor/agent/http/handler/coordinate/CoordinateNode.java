@@ -20,23 +20,16 @@ import java.util.List;
  * {@code GET /v1/coordinate/node/<name>}: a node's coordinates, in one network segment or all (http-api.md row 105).
  * The response spells the node name as the request did. Returns 404 if there are no coordinates.
  */
-final class CoordinateNode implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CoordinateNode(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CoordinateNode(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectPartition(request);
         QueryOptions options = common.options(request);
         String node = request.argumentText();
         NodeSpecificRequest call = new NodeSpecificRequest(common.datacenter(request), node, "", false, options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(CoordinateMethods.NODE, call, common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(CoordinateMethods.NODE, call, request)
                 .map(response -> response(request, response.value(), node)));
     }
 

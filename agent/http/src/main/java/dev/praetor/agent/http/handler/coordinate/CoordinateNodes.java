@@ -22,28 +22,21 @@ import org.jspecify.annotations.Nullable;
  * {@code GET /v1/coordinate/nodes}: the coordinates of all nodes, or those in a segment of the network (http-api.md row
  * 104).
  */
-final class CoordinateNodes implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CoordinateNodes(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CoordinateNodes(Api api) implements Handler {
 
     /** The key of a cached encoding. An empty segment means all segments. */
     private record EncodingKey(String segment) {}
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectPartition(request);
         QueryOptions options = common.options(request);
         String segment = request.parameters().text("segment");
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, common.source(request), "", options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(CoordinateMethods.LIST_NODES, call, common.caller(request))
-                .map(response -> response(response, segment)));
+        return QueryMetaHeaders.onFailure(
+                api.call(CoordinateMethods.LIST_NODES, call, request).map(response -> response(response, segment)));
     }
 
     private static Response response(RpcResponse<IndexedCoordinates> response, String segment) {

@@ -16,17 +16,11 @@ import dev.praetor.protocol.CoordinateMethods;
  * {@code PUT /v1/coordinate/update}: updates a node's coordinate (http-api.md row 106). The update becomes visible
  * after a delay.
  */
-final class CoordinateUpdate implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    CoordinateUpdate(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CoordinateUpdate(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         CoordinateUpdateRequest body =
                 JsonBody.strict(request, CoordinateUpdateRequestCodec.INSTANCE, JsonBody.DECODE_FAILED);
         common.rejectEnterprise(request);
@@ -36,15 +30,13 @@ final class CoordinateUpdate implements Handler {
                 body.segment(),
                 body.coord(),
                 new WriteRequest(common.token(request)));
-        return api.router()
-                .call(CoordinateMethods.UPDATE, call, common.caller(request))
-                .map(response -> Response.empty());
+        return api.call(CoordinateMethods.UPDATE, call, request).map(response -> Response.empty());
     }
 
     /** The query parameter takes precedence over the body. */
     private String datacenter(Request request, CoordinateUpdateRequest body) {
         boolean inQuery = !request.parameters().text("dc").isEmpty()
                 || !request.parameters().text("datacenter").isEmpty();
-        return inQuery || body.datacenter().isEmpty() ? common.datacenter(request) : body.datacenter();
+        return inQuery || body.datacenter().isEmpty() ? api.parameters().datacenter(request) : body.datacenter();
     }
 }

@@ -21,25 +21,18 @@ import dev.praetor.protocol.InternalMethods;
 import java.util.UUID;
 
 /** {@code PUT /v1/event/fire/<name>}: broadcasts an event to all agents in a datacenter (http-api.md row 94). */
-final class EventFire implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    EventFire(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record EventFire(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         UserEvent event = event(request);
         EventFireRequest call = new EventFireRequest(
                 common.datacenter(request),
                 event.name(),
                 Bytes.wrap(UserEventEncoding.encode(event)),
                 new QueryOptionsBuilder().token(common.token(request)).build());
-        return api.router()
-                .call(InternalMethods.EVENT_FIRE, call, common.caller(request))
+        return api.call(InternalMethods.EVENT_FIRE, call, request)
                 .map(response -> Response.json(JsonWriter.encode(event, UserEventCodec.INSTANCE)));
     }
 

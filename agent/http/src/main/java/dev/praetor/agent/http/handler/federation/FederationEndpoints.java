@@ -57,9 +57,8 @@ public final class FederationEndpoints {
         String name = request.requiredArgument("Missing datacenter name");
         FederationStateQuery query =
                 new FederationStateQuery(name, common.datacenter(request), common.options(request));
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(FederationMethods.GET, query, common.caller(request))
-                .map(response -> get(request, response.value())));
+        return QueryMetaHeaders.onFailure(
+                api.call(FederationMethods.GET, query, request).map(response -> get(request, response.value())));
     }
 
     private static Response get(Request request, FederationStateResponse found) {
@@ -75,16 +74,14 @@ public final class FederationEndpoints {
     }
 
     private Reply<Response> list(Request request) {
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(FederationMethods.LIST, request(request), common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(FederationMethods.LIST, request(request), request)
                 .map(response -> Response.json(
                                 JsonLists.encode(response.value().states(), FederationStateCodec.INSTANCE))
                         .with(QueryMetaHeaders.headers(response.value().meta()))));
     }
 
     private Reply<Response> gateways(Request request) {
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(FederationMethods.LIST_MESH_GATEWAYS, request(request), common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(FederationMethods.LIST_MESH_GATEWAYS, request(request), request)
                 .map(response -> Response.json(encode(response.value()))
                         .with(QueryMetaHeaders.headers(response.value().meta()))));
     }

@@ -19,24 +19,15 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.RpcResponse;
 
 /** {@code GET /v1/praetor/health}: the instances of all services, with their nodes and checks. */
-final class AllHealth implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-    private final EventStreams streams;
+record AllHealth(Api api, EventStreams streams) implements Handler {
 
     private enum EncodingKey {
         INSTANCES
     }
 
-    AllHealth(Api api, EventStreams streams) {
-        this.api = api;
-        this.streams = streams;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         Parameters parameters = request.parameters();
         AllHealthRequest call = new AllHealthRequest(

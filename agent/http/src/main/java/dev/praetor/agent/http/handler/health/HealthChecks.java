@@ -13,17 +13,11 @@ import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.HealthMethods;
 
 /** {@code GET /v1/health/checks/<service>}: the checks of a service (http-api.md row 79). */
-final class HealthChecks implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    HealthChecks(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record HealthChecks(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String service = request.requiredArgument("Missing service name");
@@ -34,8 +28,7 @@ final class HealthChecks implements Handler {
                 .source(common.source(request))
                 .options(options)
                 .build();
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(HealthMethods.SERVICE_CHECKS, call, common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(HealthMethods.SERVICE_CHECKS, call, request)
                 .map(response -> CheckLists.response(response, options)));
     }
 }

@@ -35,18 +35,7 @@ import java.util.Set;
  * {@code GET /v1/health/service/<name>}, {@code /v1/health/connect/<name>} and {@code /v1/health/ingress/<name>}: a
  * service's instances, mesh endpoints or ingress gateways, with their nodes and checks; rows 81 to 83.
  */
-final class HealthService implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-    private final EventStreams streams;
-    private final Kind kind;
-
-    HealthService(Api api, EventStreams streams, Kind kind) {
-        this.api = api;
-        this.streams = streams;
-        this.common = api.parameters();
-        this.kind = kind;
-    }
+record HealthService(Api api, EventStreams streams, Kind kind) implements Handler {
 
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
     private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
@@ -68,6 +57,7 @@ final class HealthService implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String service = request.requiredArgument("Missing service name");

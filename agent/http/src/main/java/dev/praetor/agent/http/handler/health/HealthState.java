@@ -12,17 +12,11 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.HealthMethods;
 
 /** {@code GET /v1/health/state/<state>}: the checks in a state, or any (http-api.md row 80). */
-final class HealthState implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    HealthState(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record HealthState(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String state = request.requiredArgument("Missing check state");
@@ -33,8 +27,7 @@ final class HealthState implements Handler {
                 common.source(request),
                 "",
                 options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(HealthMethods.CHECKS_IN_STATE, call, common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(HealthMethods.CHECKS_IN_STATE, call, request)
                 .map(response -> CheckLists.response(response, options)));
     }
 }

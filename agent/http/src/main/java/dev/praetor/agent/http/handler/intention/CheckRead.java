@@ -19,18 +19,11 @@ import java.util.List;
  * {@code GET /v1/connect/intentions/check?source=&destination=}: whether a service may connect to another (http-api.md
  * row 129).
  */
-final class CheckRead implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    CheckRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record CheckRead(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         common.rejectEnterprise(request);
         List<String> types = request.parameters().all("source-type");
@@ -44,8 +37,7 @@ final class CheckRead implements Handler {
                 source.namespace(), source.name(), destination.namespace(), destination.name(), "", "", type);
         IntentionQueryRequest call =
                 new IntentionQueryRequest(common.datacenter(request), "", null, check, null, options);
-        return api.router()
-                .call(IntentionMethods.CHECK, call, common.caller(request))
+        return api.call(IntentionMethods.CHECK, call, request)
                 .map(response ->
                         Response.json(JsonWriter.encode(response.value(), IntentionQueryCheckResponseCodec.INSTANCE)));
     }

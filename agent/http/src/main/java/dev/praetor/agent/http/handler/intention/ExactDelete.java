@@ -14,18 +14,11 @@ import dev.praetor.model.intention.IntentionRequest;
  * {@code DELETE /v1/connect/intentions/exact?source=&destination=}: deletes the intention between two services
  * (http-api.md row 132).
  */
-final class ExactDelete implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    ExactDelete(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record ExactDelete(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         SourceAndDestination pair = SourceAndDestination.ofNonEmpty(request);
         IntentionBuilder names = new IntentionBuilder()

@@ -15,18 +15,11 @@ import dev.praetor.model.request.QueryOptions;
  * {@code GET /v1/connect/intentions/exact?source=&destination=}: the intention between two services (http-api.md row
  * 130).
  */
-final class ExactRead implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    ExactRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record ExactRead(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         SourceAndDestination pair = SourceAndDestination.of(request);

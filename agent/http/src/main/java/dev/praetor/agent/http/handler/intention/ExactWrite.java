@@ -16,18 +16,11 @@ import dev.praetor.model.intention.IntentionRequest;
  * {@code PUT /v1/connect/intentions/exact?source=&destination=}: writes the intention between two services (http-api.md
  * row 131). Names in the body are ignored.
  */
-final class ExactWrite implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    ExactWrite(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record ExactWrite(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         SourceAndDestination pair = SourceAndDestination.ofNonEmpty(request);
         String source = pair.source(false).name();

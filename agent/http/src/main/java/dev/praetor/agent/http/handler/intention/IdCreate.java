@@ -12,18 +12,11 @@ import dev.praetor.model.intention.Intention;
 import dev.praetor.model.intention.IntentionRequest;
 
 /** {@code POST /v1/connect/intentions}: creates an intention and returns its ID (http-api.md row 127). */
-final class IdCreate implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    IdCreate(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record IdCreate(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         IntentionBody body = body(request);
         body.requireNoPartition();

@@ -1,7 +1,6 @@
 package dev.praetor.agent.http.handler.intention;
 
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -12,20 +11,12 @@ import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
 
 /** {@code DELETE /v1/connect/intentions/<id>}: deletes the intention with an ID (http-api.md row 135). */
-final class IdDelete implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    IdDelete(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record IdDelete(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
         Intention intention = new IntentionBuilder().id(request.argumentText()).build();
-        return IntentionCalls.apply(api, common, request, IntentionRequest.DELETE, intention)
+        return IntentionCalls.apply(api, api.parameters(), request, IntentionRequest.DELETE, intention)
                 .map(_ -> Responses.TRUE);
     }
 }

@@ -10,18 +10,11 @@ import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.request.QueryOptions;
 
 /** {@code GET /v1/connect/intentions/<id>}: the intention with an ID (http-api.md row 133). */
-final class IdRead implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    IdRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record IdRead(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         return IntentionCalls.read(
                 api,

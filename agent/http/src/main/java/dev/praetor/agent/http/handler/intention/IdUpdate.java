@@ -12,18 +12,11 @@ import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionRequest;
 
 /** {@code PUT /v1/connect/intentions/<id>}: updates an intention and returns its ID (http-api.md row 134). */
-final class IdUpdate implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    IdUpdate(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record IdUpdate(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         IntentionBody body = JsonBody.strict(request, IntentionBodyCodec.INSTANCE, JsonBody.DECODE_FAILED);
         body.requireNoPartition();

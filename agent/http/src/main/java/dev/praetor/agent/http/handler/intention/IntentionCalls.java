@@ -27,9 +27,7 @@ final class IntentionCalls {
             Api api, CommonParameters common, Request request, String operation, Intention intention) {
         IntentionRequest call = new IntentionRequest(
                 common.datacenter(request), operation, intention, new WriteRequest(common.token(request)));
-        return api.router()
-                .call(IntentionMethods.APPLY, call, common.caller(request))
-                .map(response -> response.value());
+        return api.call(IntentionMethods.APPLY, call, request).map(response -> response.value());
     }
 
     /**
@@ -37,8 +35,7 @@ final class IntentionCalls {
      * malformed ID.
      */
     static Reply<Response> read(Api api, CommonParameters common, Request request, IntentionQueryRequest query) {
-        return api.router()
-                .call(IntentionMethods.GET, query, common.caller(request))
+        return api.call(IntentionMethods.GET, query, request)
                 .map(response -> firstIntention(response.value()))
                 .otherwise(failure -> Reply.failed(withStatus(failure)));
     }

@@ -16,28 +16,20 @@ import dev.praetor.protocol.IntentionMethods;
 import dev.praetor.protocol.RpcResponse;
 
 /** {@code GET /v1/connect/intentions}: all intentions (http-api.md row 126). */
-final class ListRead implements Handler {
+record ListRead(Api api) implements Handler {
 
     private enum EncodingKey {
         INTENTIONS
     }
 
-    private final Api api;
-    private final CommonParameters common;
-
-    ListRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         common.rejectEnterprise(request);
         IntentionListRequest call = new IntentionListRequest(common.datacenter(request), false, options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(IntentionMethods.LIST, call, common.caller(request))
-                .map(ListRead::response));
+        return QueryMetaHeaders.onFailure(
+                api.call(IntentionMethods.LIST, call, request).map(ListRead::response));
     }
 
     private static Response response(RpcResponse<IndexedIntentions> response) {

@@ -31,21 +31,14 @@ import org.jspecify.annotations.Nullable;
  * {@code GET /v1/connect/intentions/match?by=&name=}: the intentions that match each named service (http-api.md row
  * 128).
  */
-final class MatchRead implements Handler {
-
-    private final Api api;
-    private final CommonParameters common;
-
-    MatchRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record MatchRead(Api api) implements Handler {
 
     /** The key of a cached encoding: the names as the request spelled them. */
     private record EncodingKey(List<String> names) {}
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         common.rejectEnterprise(request);
         String type = type(request.parameters().all("by"));

@@ -62,8 +62,7 @@ record ClusterCaEndpoints(Api api) {
     }
 
     private <Q> Reply<Response> call(Method<Q, ClusterCaStatus> method, Q body, Request request) {
-        return api.router()
-                .call(method, body, api.parameters().caller(request))
+        return api.call(method, body, request)
                 .map(status -> Response.json(JsonWriter.encode(status.value(), ClusterCaStatusCodec.INSTANCE)))
                 .otherwise(cause -> Reply.failed(JoinEndpoints.withStatus(cause, "CA rotation")));
     }

@@ -142,8 +142,7 @@ public final class JoinEndpoints {
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q body, Request request) {
-        return api.router()
-                .call(method, body, common.caller(request))
+        return api.call(method, body, request)
                 .map(RpcResponse::value)
                 .otherwise(cause -> Reply.failed(withStatus(cause, "join tokens")));
     }

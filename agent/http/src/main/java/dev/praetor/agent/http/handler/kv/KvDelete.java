@@ -18,17 +18,11 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.KvMethods;
 
 /** {@code DELETE /v1/kv/<key>}: deletes a key, or a prefix with {@code recurse} (http-api.md row 86). */
-final class KvDelete implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    KvDelete(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record KvDelete(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.options(request);
         common.rejectEnterprise(request);
         Parameters parameters = request.parameters();
@@ -44,8 +38,7 @@ final class KvDelete implements Handler {
         DirEntry entry = new DirEntry(0, key, 0, null, "", new RaftIndex(0, modifyIndex));
         KVSRequest call = new KVSRequest(
                 common.datacenter(request), operation, entry, WriteRequest.reportingIndex(common.token(request)));
-        return api.router()
-                .call(KvMethods.APPLY, call, common.caller(request))
+        return api.call(KvMethods.APPLY, call, request)
                 .map(response -> Responses.withIndex(Responses.of(cas == null || response.value()), response));
     }
 }

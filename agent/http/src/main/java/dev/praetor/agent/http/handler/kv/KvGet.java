@@ -36,7 +36,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /v1/kv/<key>}: one key, a prefix ({@code recurse}) or key names ({@code keys}) (http-api.md row 84). */
-final class KvGet implements Handler {
+record KvGet(Api api, EventStreams streams) implements Handler {
     private static final byte[] NO_BYTES = {};
     private static final List<Response.Header> RAW_HEADERS = List.of(
             new Response.Header("Content-Security-Policy", "sandbox"),
@@ -47,18 +47,9 @@ final class KvGet implements Handler {
         KEYS
     }
 
-    private final Api api;
-    private final CommonParameters common;
-    private final EventStreams streams;
-
-    KvGet(Api api, EventStreams streams) {
-        this.api = api;
-        this.streams = streams;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         Parameters parameters = request.parameters();
         Bytes key = request.argument();
@@ -79,14 +70,11 @@ final class KvGet implements Handler {
         if (recurse) {
             Paging paging = Pages.parse(parameters);
             return paging.equals(Paging.NONE)
-                    ? api.router()
-                            .call(KvMethods.LIST, call, common.caller(request))
-                            .map(KvGet::entries)
+                    ? api.call(KvMethods.LIST, call, request).map(KvGet::entries)
                     : page(request, new KeyPageRequest(call.datacenter(), key, false, Bytes.EMPTY, paging, options));
         }
         boolean raw = parameters.has("raw");
-        return api.router()
-                .call(KvMethods.GET, call, common.caller(request))
+        return api.call(KvMethods.GET, call, request)
                 .map(response -> withDeadline(
                         raw ? raw(response) : entries(response),
                         response.value().expires()));
@@ -98,7 +86,7 @@ final class KvGet implements Handler {
 
     private Reply<Response> page(Request request, KeyPageRequest call) {
         return api.praetorRouter()
-                .call(KvMethods.PAGE, call, common.caller(request))
+                .call(KvMethods.PAGE, call, api.parameters().caller(request))
                 .map(response -> {
                     KeyPage page = response.value();
                     if (call.paging().count()) {
@@ -115,16 +103,14 @@ final class KvGet implements Handler {
     }
 
     private Reply<Response> keys(Request request, Bytes prefix, QueryOptions options) {
-        KeyListRequest call =
-                new KeyListRequest(common.datacenter(request), prefix, separator(request.parameters()), options);
+        KeyListRequest call = new KeyListRequest(
+                api.parameters().datacenter(request), prefix, separator(request.parameters()), options);
         Paging paging = Pages.parse(request.parameters());
         if (!paging.equals(Paging.NONE)) {
             return page(
                     request, new KeyPageRequest(call.datacenter(), prefix, true, call.separator(), paging, options));
         }
-        return api.router()
-                .call(KvMethods.LIST_KEYS, call, common.caller(request))
-                .map(response -> names(response, prefix));
+        return api.call(KvMethods.LIST_KEYS, call, request).map(response -> names(response, prefix));
     }
 
     private static Bytes separator(Parameters parameters) {

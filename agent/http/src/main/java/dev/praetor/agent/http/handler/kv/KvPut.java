@@ -27,17 +27,11 @@ import org.jspecify.annotations.Nullable;
  * {@code PUT /v1/kv/<key>}: sets a key, conditionally with {@code cas}, {@code acquire} or {@code release} (http-api.md
  * row 85).
  */
-final class KvPut implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    KvPut(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record KvPut(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.options(request);
         common.rejectEnterprise(request);
         Bytes key = request.argument();
@@ -67,8 +61,7 @@ final class KvPut implements Handler {
         }
         KVSRequest call = new KVSRequest(common.datacenter(request), operation, entry, write);
         boolean conditional = !operation.equals("set");
-        return api.router()
-                .call(KvMethods.APPLY, call, common.caller(request))
+        return api.call(KvMethods.APPLY, call, request)
                 .map(response -> Responses.withIndex(Responses.of(!conditional || response.value()), response));
     }
 

@@ -21,17 +21,11 @@ import dev.praetor.protocol.OperatorMethods;
  * {@code PUT /v1/operator/autopilot/configuration}: replaces the autopilot configuration (http-api.md row 120). Omitted
  * fields take their defaults.
  */
-final class AutopilotConfigurationWrite implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    AutopilotConfigurationWrite(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record AutopilotConfigurationWrite(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         AutopilotConfig config = JsonBody.strict(
                 request, AutopilotConfigCodec.INSTANCE, "Error parsing autopilot config: ", AutopilotConfig.DEFAULT);
         byte[] cas = request.parameters().firstBytes("cas");
@@ -41,8 +35,7 @@ final class AutopilotConfigurationWrite implements Handler {
                 config.withRaftIndex(new RaftIndex(0, index)),
                 cas != null,
                 new WriteRequest(common.token(request)));
-        return api.router()
-                .call(OperatorMethods.AUTOPILOT_SET_CONFIGURATION, call, common.caller(request))
+        return api.call(OperatorMethods.AUTOPILOT_SET_CONFIGURATION, call, request)
                 .map(response -> Responses.of(cas == null || response.value()));
     }
 

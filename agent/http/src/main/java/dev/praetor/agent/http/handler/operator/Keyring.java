@@ -1,7 +1,6 @@
 package dev.praetor.agent.http.handler.operator;
 
 import dev.praetor.agent.http.Api;
-import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
@@ -23,14 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** {@code /v1/operator/keyring}: lists, installs, uses and removes gossip keys (http-api.md rows 114 to 117). */
-final class Keyring implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    Keyring(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record Keyring(Api api) implements Handler {
 
     private static final int MAX_RELAY_FACTOR = 5;
 
@@ -43,7 +35,7 @@ final class Keyring implements Handler {
                         .key();
         int relayFactor = relayFactor(request);
         boolean localOnly = localOnly(request, list);
-        String token = common.token(request);
+        String token = api.parameters().token(request);
         KeyringRequest call = new KeyringRequest(
                 operation(request.method()),
                 key,
@@ -52,8 +44,7 @@ final class Keyring implements Handler {
                 relayFactor,
                 localOnly,
                 new QueryOptionsBuilder().token(token).build());
-        return api.router()
-                .call(InternalMethods.KEYRING_OPERATION, call, common.caller(request))
+        return api.call(InternalMethods.KEYRING_OPERATION, call, request)
                 .map(response -> response(request, response.value()));
     }
 

@@ -15,22 +15,15 @@ import java.nio.charset.StandardCharsets;
  * {@code POST /v1/operator/raft/transfer-leader}: transfers leadership to another server (http-api.md row 112). Always
  * applies to the local datacenter.
  */
-final class LeaderTransfer implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    LeaderTransfer(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record LeaderTransfer(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectPartition(request);
         LeaderTransferRequest call = new LeaderTransferRequest(
                 api.datacenter(), request.parameters().text("id"), new WriteRequest(common.token(request)));
-        return api.router()
-                .call(OperatorMethods.TRANSFER_LEADER, call, common.caller(request))
+        return api.call(OperatorMethods.TRANSFER_LEADER, call, request)
                 .map(response ->
                         Response.json(("{\"Success\":" + response.value() + "}").getBytes(StandardCharsets.US_ASCII)));
     }

@@ -13,17 +13,11 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.OperatorMethods;
 
 /** {@code DELETE /v1/operator/raft/peer}: removes a Raft peer by ID or address (http-api.md row 113). */
-final class RaftPeerDelete implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    RaftPeerDelete(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record RaftPeerDelete(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         Parameters parameters = request.parameters();
         boolean byId = parameters.has("id");
         boolean byAddress = parameters.has("address");
@@ -39,11 +33,10 @@ final class RaftPeerDelete implements Handler {
                 parameters.text("address"),
                 parameters.text("id"),
                 new WriteRequest(common.token(request)));
-        return api.router()
-                .call(
+        return api.call(
                         byId ? OperatorMethods.RAFT_REMOVE_PEER_BY_ID : OperatorMethods.RAFT_REMOVE_PEER_BY_ADDRESS,
                         call,
-                        common.caller(request))
+                        request)
                 .map(response -> Response.empty());
     }
 }

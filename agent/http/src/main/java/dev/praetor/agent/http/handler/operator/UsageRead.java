@@ -18,25 +18,18 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.OperatorMethods;
 
 /** {@code GET /v1/operator/usage}: catalog usage counts (http-api.md row 118). Ignores the requested datacenter. */
-final class UsageRead implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    UsageRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record UsageRead(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         OperatorUsageRequest call = new OperatorUsageRequest(
                 new DCSpecificRequest(api.datacenter(), null, QuerySourceCodec.ZERO, "", options),
                 request.parameters().has("global"));
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(OperatorMethods.USAGE, call, common.caller(request))
-                .map(response -> response(response.value(), options)));
+        return QueryMetaHeaders.onFailure(
+                api.call(OperatorMethods.USAGE, call, request).map(response -> response(response.value(), options)));
     }
 
     private static Response response(Usage usage, QueryOptions options) {

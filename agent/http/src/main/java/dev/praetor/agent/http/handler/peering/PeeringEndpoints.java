@@ -152,6 +152,6 @@ public final class PeeringEndpoints {
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q body, Request request) {
-        return api.router().call(method, body, common.caller(request)).map(RpcResponse::value);
+        return api.call(method, body, request).map(RpcResponse::value);
     }
 }

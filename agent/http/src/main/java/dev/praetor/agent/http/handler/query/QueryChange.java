@@ -17,17 +17,11 @@ import dev.praetor.protocol.QueryMethods;
 /**
  * {@code PUT} and {@code DELETE /v1/query/<id>}: replaces or deletes a prepared query (http-api.md rows 99 and 100).
  */
-final class QueryChange implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    QueryChange(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record QueryChange(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         boolean isDelete = request.method().equals("DELETE");
         PreparedQuery body = isDelete || request.body().length == 0
                 ? PreparedQueryCodec.ZERO
@@ -37,8 +31,6 @@ final class QueryChange implements Handler {
                 isDelete ? PreparedQueryRequest.DELETE : PreparedQueryRequest.UPDATE,
                 PreparedQueryBuilder.from(body).id(request.argumentText()).build(),
                 new WriteRequest(common.token(request)));
-        return api.router()
-                .call(QueryMethods.APPLY, call, common.caller(request))
-                .map(response -> Response.empty());
+        return api.call(QueryMethods.APPLY, call, request).map(response -> Response.empty());
     }
 }

@@ -13,24 +13,16 @@ import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.QueryMethods;
 
 /** {@code POST /v1/query}: creates a prepared query and returns its ID (http-api.md row 96). */
-final class QueryCreate implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    QueryCreate(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record QueryCreate(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         PreparedQueryRequest call = new PreparedQueryRequest(
                 common.datacenter(request),
                 PreparedQueryRequest.CREATE,
                 JsonBody.strict(request, PreparedQueryCodec.INSTANCE, JsonBody.DECODE_FAILED),
                 new WriteRequest(common.token(request)));
-        return api.router()
-                .call(QueryMethods.APPLY, call, common.caller(request))
-                .map(response -> Response.id(response.value()));
+        return api.call(QueryMethods.APPLY, call, request).map(response -> Response.id(response.value()));
     }
 }

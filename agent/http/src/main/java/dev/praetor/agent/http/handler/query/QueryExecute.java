@@ -26,17 +26,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /v1/query/<id or name>/execute}: the instances that a query finds (http-api.md row 101). */
-final class QueryExecute implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    QueryExecute(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record QueryExecute(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         PreparedQueryExecuteRequest requested =
                 Queries.executeRequest(api, common, request, QueryEndpoints.EXECUTE, options);

@@ -19,23 +19,16 @@ import dev.praetor.protocol.QueryMethods;
  * {@code GET /v1/query/<id or name>/explain}: the query that would be executed, its template filled in (http-api.md row
  * 102).
  */
-final class QueryExplain implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    QueryExplain(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record QueryExplain(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         PreparedQueryExecuteRequest call =
                 Queries.executeRequest(api, common, request, QueryEndpoints.EXPLAIN, options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(QueryMethods.EXPLAIN, call, common.caller(request))
-                .map(response -> response(response.value(), options)));
+        return QueryMetaHeaders.onFailure(
+                api.call(QueryMethods.EXPLAIN, call, request).map(response -> response(response.value(), options)));
     }
 
     private static Response response(PreparedQueryExplainResponse explained, QueryOptions options) {

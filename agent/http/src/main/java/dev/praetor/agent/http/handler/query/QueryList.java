@@ -13,23 +13,16 @@ import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.QueryMethods;
 
 /** {@code GET /v1/query}: all queries, ordered by ID (http-api.md row 97). */
-final class QueryList implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    QueryList(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record QueryList(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(
+        return QueryMetaHeaders.onFailure(api.call(
                         QueryMethods.LIST,
                         new DCSpecificRequest(common.datacenter(request), null, QuerySourceCodec.ZERO, "", options),
-                        common.caller(request))
+                        request)
                 .map(response -> Queries.response(response, options)));
     }
 }

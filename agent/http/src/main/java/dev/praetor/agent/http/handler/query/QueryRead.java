@@ -12,22 +12,15 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.QueryMethods;
 
 /** {@code GET /v1/query/<id>}: one query in a list (http-api.md row 98). */
-final class QueryRead implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    QueryRead(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record QueryRead(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         PreparedQuerySpecificRequest call =
                 new PreparedQuerySpecificRequest(common.datacenter(request), request.argumentText(), options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(QueryMethods.GET, call, common.caller(request))
-                .map(response -> Queries.response(response, options)));
+        return QueryMetaHeaders.onFailure(
+                api.call(QueryMethods.GET, call, request).map(response -> Queries.response(response, options)));
     }
 }

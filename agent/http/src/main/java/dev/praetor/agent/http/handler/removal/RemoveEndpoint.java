@@ -55,8 +55,7 @@ public final class RemoveEndpoint implements Handler {
                 body.serviceId(),
                 body.force(),
                 new WriteRequest(common.token(request)));
-        return api.router()
-                .call(CatalogMethods.REMOVE, call, common.caller(request))
+        return api.call(CatalogMethods.REMOVE, call, request)
                 .map(response -> response(response.value()))
                 .otherwise(cause -> Reply.failed(
                         ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD

@@ -21,29 +21,20 @@ import java.util.List;
  * {@code PUT /v1/session/create}: creates a session and returns its ID (http-api.md row 87). Unknown keys in the body
  * are ignored.
  */
-final class SessionCreate implements Handler {
+record SessionCreate(Api api) implements Handler {
     private static final Duration DEFAULT_LOCK_DELAY = Duration.ofSeconds(15);
     private static final List<String> SERF_HEALTH = List.of("serfHealth");
 
-    private final Api api;
-    private final CommonParameters common;
-
-    SessionCreate(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
-
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         SessionRequest call = new SessionRequest(
                 common.datacenter(request),
                 "create",
                 SessionRules.normalizeChecks(read(request)),
                 new WriteRequest(common.token(request)));
-        return api.router()
-                .call(SessionMethods.APPLY, call, common.caller(request))
-                .map(response -> Response.id(response.value()));
+        return api.call(SessionMethods.APPLY, call, request).map(response -> Response.id(response.value()));
     }
 
     private Session read(Request request) {

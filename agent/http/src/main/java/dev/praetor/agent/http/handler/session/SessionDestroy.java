@@ -16,17 +16,11 @@ import dev.praetor.protocol.SessionMethods;
  * {@code PUT /v1/session/destroy/<id>}: destroys a session, and succeeds even if it does not exist (http-api.md row
  * 88).
  */
-final class SessionDestroy implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    SessionDestroy(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record SessionDestroy(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         String id = request.requiredArgument("Missing session");
         SessionRequest call = new SessionRequest(
@@ -34,8 +28,6 @@ final class SessionDestroy implements Handler {
                 "destroy",
                 new SessionBuilder().id(id).build(),
                 new WriteRequest(common.token(request)));
-        return api.router()
-                .call(SessionMethods.APPLY, call, common.caller(request))
-                .map(response -> Responses.TRUE);
+        return api.call(SessionMethods.APPLY, call, request).map(response -> Responses.TRUE);
     }
 }

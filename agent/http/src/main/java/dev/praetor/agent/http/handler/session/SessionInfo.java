@@ -12,23 +12,16 @@ import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.protocol.SessionMethods;
 
 /** {@code GET /v1/session/info/<id>}: one session in a list, or an empty list (http-api.md row 90). */
-final class SessionInfo implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    SessionInfo(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record SessionInfo(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         common.rejectEnterprise(request);
         String id = request.requiredArgument("Missing session");
         SessionSpecificRequest call = new SessionSpecificRequest(common.datacenter(request), id, id, options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(SessionMethods.GET, call, common.caller(request))
-                .map(Sessions::response));
+        return QueryMetaHeaders.onFailure(
+                api.call(SessionMethods.GET, call, request).map(Sessions::response));
     }
 }

@@ -12,22 +12,15 @@ import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.protocol.SessionMethods;
 
 /** {@code GET /v1/session/list}: all sessions, ordered by ID (http-api.md row 92). */
-final class SessionList implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    SessionList(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record SessionList(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         common.rejectEnterprise(request);
         SessionSpecificRequest call = new SessionSpecificRequest(common.datacenter(request), "", "", options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(SessionMethods.LIST, call, common.caller(request))
-                .map(Sessions::response));
+        return QueryMetaHeaders.onFailure(
+                api.call(SessionMethods.LIST, call, request).map(Sessions::response));
     }
 }

@@ -12,23 +12,16 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.SessionMethods;
 
 /** {@code GET /v1/session/node/<node>}: the sessions of a node, ordered by ID (http-api.md row 91). */
-final class SessionNode implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    SessionNode(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record SessionNode(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         common.rejectEnterprise(request);
         String node = request.requiredArgument("Missing node name");
         NodeSpecificRequest call = new NodeSpecificRequest(common.datacenter(request), node, "", false, options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(SessionMethods.NODE_SESSIONS, call, common.caller(request))
-                .map(Sessions::response));
+        return QueryMetaHeaders.onFailure(
+                api.call(SessionMethods.NODE_SESSIONS, call, request).map(Sessions::response));
     }
 }

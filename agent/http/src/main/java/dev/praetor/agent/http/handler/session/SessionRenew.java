@@ -14,17 +14,11 @@ import dev.praetor.protocol.SessionMethods;
 import java.util.List;
 
 /** {@code PUT /v1/session/renew/<id>}: restarts the session's TTL (http-api.md row 89). */
-final class SessionRenew implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    SessionRenew(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record SessionRenew(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.options(request);
         common.rejectEnterprise(request);
         String id = request.requiredArgument("Missing session");
@@ -33,14 +27,12 @@ final class SessionRenew implements Handler {
                 id,
                 id,
                 new QueryOptionsBuilder().token(common.token(request)).build());
-        return api.router()
-                .call(SessionMethods.RENEW, call, common.caller(request))
-                .map(response -> {
-                    List<Session> sessions = response.value().sessions();
-                    if (sessions == null || sessions.isEmpty()) {
-                        throw new HttpError(404, "Session id '" + id + "' not found");
-                    }
-                    return Response.json(Sessions.encode(sessions));
-                });
+        return api.call(SessionMethods.RENEW, call, request).map(response -> {
+            List<Session> sessions = response.value().sessions();
+            if (sessions == null || sessions.isEmpty()) {
+                throw new HttpError(404, "Session id '" + id + "' not found");
+            }
+            return Response.json(Sessions.encode(sessions));
+        });
     }
 }

@@ -85,7 +85,7 @@ public final class TransactionEndpoint implements Handler {
     private Reply<Response> write(Request request, Operations operations) {
         TxnRequest call = new TxnRequest(
                 common.datacenter(request), operations.list(), WriteRequest.reportingIndex(common.token(request)));
-        return api.router().call(TxnMethods.APPLY, call, common.caller(request)).map(response -> {
+        return api.call(TxnMethods.APPLY, call, request).map(response -> {
             TxnResponse normalized = normalize(response.value());
             return Responses.withIndex(
                     response(normalized, JsonWriter.encode(normalized, TxnResponseCodec.INSTANCE)), response);
@@ -95,7 +95,7 @@ public final class TransactionEndpoint implements Handler {
     private Reply<Response> read(Request request, Operations operations) {
         QueryOptions options = common.options(request);
         TxnReadRequest call = new TxnReadRequest(common.datacenter(request), operations.list(), options);
-        return api.router().call(TxnMethods.READ, call, common.caller(request)).map(response -> {
+        return api.call(TxnMethods.READ, call, request).map(response -> {
             TxnReadResponse value = response.value();
             TxnResponse normalized = normalize(value.response());
             TxnReadResponse read = new TxnReadResponse(normalized, meta(value.meta()));

@@ -15,14 +15,7 @@ import dev.praetor.protocol.InternalMethods;
  * {@code GET /v1/internal/ui/catalog-overview}: current catalog counts (http-api.md row 155). Ignores the namespace and
  * partition.
  */
-final class UiCatalogOverview implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    UiCatalogOverview(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record UiCatalogOverview(Api api) implements Handler {
 
     private enum EncodingKey {
         SUMMARY
@@ -30,11 +23,11 @@ final class UiCatalogOverview implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, common.source(request), "", options);
-        return api.router()
-                .call(InternalMethods.CATALOG_OVERVIEW, call, common.caller(request))
+        return api.call(InternalMethods.CATALOG_OVERVIEW, call, request)
                 .map(response -> Response.json(
                         response.encodings(),
                         EncodingKey.SUMMARY,

@@ -19,17 +19,11 @@ import java.util.Objects;
 /**
  * {@code GET /v1/internal/ui/exported-services}: the services exported to a peer (http-api.md row 154).
  */
-final class UiExportedServices implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    UiExportedServices(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record UiExportedServices(Api api) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         ServiceDumpRequest call = new ServiceDumpRequest(
@@ -40,8 +34,7 @@ final class UiExportedServices implements Handler {
                 common.source(request),
                 request.parameters().text("peer"),
                 options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(InternalMethods.EXPORTED_SERVICES_FOR_PEER, call, common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(InternalMethods.EXPORTED_SERVICES_FOR_PEER, call, request)
                 .map(response -> Response.json(JsonLists.encode(
                                 summaries(response.value(), call.datacenter()), ServiceSummaryCodec.INSTANCE))
                         .with(QueryMetaHeaders.headers(response.value().meta()))));

@@ -48,8 +48,7 @@ record UiGateway(Api api, List<String> domains) {
                 .build();
         return withFallback(
                 request,
-                api.router()
-                        .call(GatewayMethods.GATEWAY_SERVICE_DUMP, call, common.caller(request))
+                api.call(GatewayMethods.GATEWAY_SERVICE_DUMP, call, request)
                         .map(response -> Response.json(JsonLists.encode(
                                         summaries(
                                                 Objects.requireNonNullElse(
@@ -71,8 +70,7 @@ record UiGateway(Api api, List<String> domains) {
                 new IntentionQueryRequest(common.datacenter(request), "", match, null, null, options);
         return withFallback(
                 request,
-                api.router()
-                        .call(GatewayMethods.GATEWAY_INTENTIONS, call, common.caller(request))
+                api.call(GatewayMethods.GATEWAY_INTENTIONS, call, request)
                         .map(response -> Response.json(JsonLists.encode(
                                         Objects.requireNonNullElse(
                                                 response.value().intentions(), List.of()),

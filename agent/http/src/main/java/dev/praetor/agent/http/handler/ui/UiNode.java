@@ -18,14 +18,7 @@ import dev.praetor.protocol.RpcResponse;
 import java.util.List;
 
 /** {@code GET /v1/internal/ui/node/<name>}: a node with its services and checks, or 404 (http-api.md row 152). */
-final class UiNode implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    UiNode(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record UiNode(Api api) implements Handler {
 
     private enum EncodingKey {
         NODE
@@ -33,14 +26,14 @@ final class UiNode implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String node = request.requiredArgument("Missing node name");
         NodeSpecificRequest call = new NodeSpecificRequest(
                 common.datacenter(request), node, request.parameters().text("peer"), false, options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(InternalMethods.NODE_INFO, call, common.caller(request))
-                .map(response -> response(request, response)));
+        return QueryMetaHeaders.onFailure(
+                api.call(InternalMethods.NODE_INFO, call, request).map(response -> response(request, response)));
     }
 
     private static Response response(Request request, RpcResponse<IndexedNodeDump> response) {

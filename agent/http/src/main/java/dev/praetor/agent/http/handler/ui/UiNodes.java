@@ -18,14 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** {@code GET /v1/internal/ui/nodes}: all nodes with their services and checks (http-api.md row 151). */
-final class UiNodes implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    UiNodes(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record UiNodes(Api api) implements Handler {
 
     private enum EncodingKey {
         NODES
@@ -33,13 +26,13 @@ final class UiNodes implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         DCSpecificRequest call =
                 new DCSpecificRequest(common.datacenter(request), null, common.source(request), "", options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(InternalMethods.NODE_DUMP, call, common.caller(request))
-                .map(UiNodes::response));
+        return QueryMetaHeaders.onFailure(
+                api.call(InternalMethods.NODE_DUMP, call, request).map(UiNodes::response));
     }
 
     private static Response response(RpcResponse<IndexedNodeDump> response) {

@@ -28,23 +28,16 @@ import org.jspecify.annotations.Nullable;
  * 158). Ignores filters. During an upgrade from a release without the mesh, the agent computes the result from all
  * instances.
  */
-final class UiServiceTopology implements Handler {
+record UiServiceTopology(Api api) implements Handler {
     private static final String INGRESS = "ingress-gateway";
     private static final String API = "api-gateway";
-
-    private final Api api;
-    private final CommonParameters common;
-
-    UiServiceTopology(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
 
     /** The key of a cached encoding. */
     private record EncodingKey(String service, String kind) {}
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         String service = request.argumentText();
@@ -58,8 +51,7 @@ final class UiServiceTopology implements Handler {
                 .serviceKind(kind)
                 .options(options)
                 .build();
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(SidecarMethods.SERVICE_TOPOLOGY, call, common.caller(request))
+        return QueryMetaHeaders.onFailure(api.call(SidecarMethods.SERVICE_TOPOLOGY, call, request)
                 .map(response -> Response.json(JsonWriter.encode(
                                 TopologySummary.of(response.value(), call.datacenter()), TopologySummaryCodec.INSTANCE))
                         .with(QueryMetaHeaders.headers(response.value().meta())))
@@ -69,6 +61,7 @@ final class UiServiceTopology implements Handler {
     }
 
     private Reply<Response> fromInstances(Request request, QueryOptions options, String service, String kind) {
+        CommonParameters common = api.parameters();
         ServiceDumpRequest call = new ServiceDumpRequest(
                 common.datacenter(request),
                 "",
@@ -77,9 +70,7 @@ final class UiServiceTopology implements Handler {
                 common.source(request),
                 "",
                 QueryOptionsBuilder.from(options).filter("").build());
-        return api.router()
-                .call(InternalMethods.SERVICE_DUMP, call, common.caller(request))
-                .map(response -> response(response, service, kind));
+        return api.call(InternalMethods.SERVICE_DUMP, call, request).map(response -> response(response, service, kind));
     }
 
     private static String kind(@Nullable String kind) {

@@ -26,14 +26,7 @@ import java.util.stream.Collectors;
  * {@code GET /v1/internal/ui/services}: summaries of all services (http-api.md row 153). A filter applies to their
  * instances.
  */
-final class UiServices implements Handler {
-    private final Api api;
-    private final CommonParameters common;
-
-    UiServices(Api api) {
-        this.api = api;
-        this.common = api.parameters();
-    }
+record UiServices(Api api) implements Handler {
 
     private enum EncodingKey {
         SUMMARIES,
@@ -42,6 +35,7 @@ final class UiServices implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         QueryOptions options = common.options(request);
         EncodingKey key = request.parameters().has("instances") ? EncodingKey.WITH_INSTANCES : EncodingKey.SUMMARIES;
@@ -53,9 +47,8 @@ final class UiServices implements Handler {
                 common.source(request),
                 request.parameters().text("peer"),
                 options);
-        return QueryMetaHeaders.onFailure(api.router()
-                .call(InternalMethods.SERVICE_DUMP, call, common.caller(request))
-                .map(response -> response(response, key)));
+        return QueryMetaHeaders.onFailure(
+                api.call(InternalMethods.SERVICE_DUMP, call, request).map(response -> response(response, key)));
     }
 
     /** Lists the local services, and then those of each peer. */
