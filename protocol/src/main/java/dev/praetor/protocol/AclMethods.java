@@ -120,7 +120,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.openWrite(ACLInitialTokenBootstrapRequest::datacenter),
             ACLInitialTokenBootstrapRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);
@@ -131,7 +130,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(requireIf(AclMethods::isByAccessor, ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.<ACLTokenGetRequest>openRead()
                     .withToken(AclMethods::readerToken)
                     .inPrimary(
@@ -188,7 +186,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.<ACLTokenListRequest>read().inPrimary(AclMethods::withoutTokens, AclMethods::globalTokens),
             ACLTokenListRequestCodec.INSTANCE,
             ACLTokenListResponseCodec.INSTANCE);
@@ -199,7 +196,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ), redact(ACL, WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.<ACLTokenBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -214,7 +210,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLPolicyGetRequestCodec.INSTANCE,
             ACLPolicyResponseCodec.INSTANCE);
@@ -225,7 +220,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLPolicyBatchGetRequestCodec.INSTANCE,
             ACLPolicyBatchResponseCodec.INSTANCE);
@@ -266,7 +260,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLPolicyListRequestCodec.INSTANCE,
             ACLPolicyListResponseCodec.INSTANCE);
@@ -277,7 +270,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.<ACLPolicyBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -292,7 +284,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLRoleGetRequestCodec.INSTANCE,
             ACLRoleResponseCodec.INSTANCE);
@@ -303,7 +294,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLRoleBatchGetRequestCodec.INSTANCE,
             ACLRoleBatchResponseCodec.INSTANCE);
@@ -344,7 +334,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLRoleListRequestCodec.INSTANCE,
             ACLRoleListResponseCodec.INSTANCE);
@@ -355,7 +344,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.<ACLRoleBatchGetRequest>read()
                     .inPrimary(
                             AclMethods::withoutTokens,
@@ -370,7 +358,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLBindingRuleGetRequestCodec.INSTANCE,
             ACLBindingRuleResponseCodec.INSTANCE);
@@ -403,7 +390,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLBindingRuleListRequestCodec.INSTANCE,
             ACLBindingRuleListResponseCodec.INSTANCE);
@@ -414,7 +400,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLAuthMethodGetRequestCodec.INSTANCE,
             ACLAuthMethodResponseCodec.INSTANCE);
@@ -447,7 +432,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.of(require(ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ACLAuthMethodListRequestCodec.INSTANCE,
             ACLAuthMethodListResponseCodec.INSTANCE);
@@ -480,7 +464,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             RemoteACLAuthorizationRequestCodec.INSTANCE,
             Codecs.list(ACLAuthorizationResponseCodec.INSTANCE));
@@ -491,7 +474,6 @@ public final class AclMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             ACLReplicationStatusCodec.INSTANCE);

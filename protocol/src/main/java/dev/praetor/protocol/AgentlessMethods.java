@@ -35,7 +35,6 @@ public final class AgentlessMethods {
             Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             ClusterRegistrationCodec.INSTANCE,
             Codecs.BOOL);
@@ -46,7 +45,6 @@ public final class AgentlessMethods {
             Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             ClusterDeregistrationCodec.INSTANCE,
             Codecs.BOOL);
@@ -57,7 +55,6 @@ public final class AgentlessMethods {
             Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             CheckHeartbeatCodec.INSTANCE,
             Codecs.BOOL);
@@ -68,7 +65,6 @@ public final class AgentlessMethods {
             Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, READ), check(NODE, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             OwnedInstanceRequestCodec.INSTANCE,
             OwnedInstancesCodec.INSTANCE);
@@ -79,7 +75,6 @@ public final class AgentlessMethods {
             Feature.AGENTLESS,
             PermissionRules.of(filter(SERVICE), filter(NODE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             OwnedListRequestCodec.INSTANCE,
             OwnedInstancesCodec.INSTANCE);

@@ -27,7 +27,6 @@ public final class BackupMethods {
             Feature.BACKUP,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(BackupReportCodec.INSTANCE));
@@ -38,7 +37,6 @@ public final class BackupMethods {
             Feature.BACKUP,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             BackupReportRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -52,7 +50,6 @@ public final class BackupMethods {
             Feature.BACKUP_SCHEDULE,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             ScheduleOfferCodec.INSTANCE,
             Codecs.BOOL);

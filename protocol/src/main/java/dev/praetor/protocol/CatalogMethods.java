@@ -70,7 +70,6 @@ public final class CatalogMethods {
             Feature.BASELINE,
             PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             RemoveRequestCodec.INSTANCE,
             RemoveReplyCodec.INSTANCE);
@@ -81,7 +80,6 @@ public final class CatalogMethods {
             Feature.BASELINE,
             PermissionRules.of(check(NODE, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             RemovalDoneRequestCodec.INSTANCE,
             new NothingCodec());

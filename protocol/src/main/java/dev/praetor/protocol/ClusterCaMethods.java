@@ -23,7 +23,6 @@ public final class ClusterCaMethods {
             Feature.CA_ROTATION,
             PermissionRules.of(PermissionRule.require(Resource.ACL, Access.WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             CaRotationRequestCodec.INSTANCE,
             ClusterCaStatusCodec.INSTANCE);
@@ -33,7 +32,6 @@ public final class ClusterCaMethods {
             Feature.CA_ROTATION,
             PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             ClusterCaStatusCodec.INSTANCE);
@@ -44,7 +42,6 @@ public final class ClusterCaMethods {
             Feature.CA_ROTATION,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedClusterTrustCodec.INSTANCE);
@@ -55,7 +52,6 @@ public final class ClusterCaMethods {
             Feature.CA_ROTATION,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.openWrite(_ -> ""),
             NodeProofCodec.INSTANCE,
             Codecs.STRING);

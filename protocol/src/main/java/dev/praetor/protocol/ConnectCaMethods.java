@@ -44,7 +44,6 @@ public final class ConnectCaMethods {
             Feature.MESH,
             PermissionRules.of(check(SERVICE, WRITE), check(NODE, WRITE), check(MESH, WRITE), check(ACL, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             CASignRequestCodec.INSTANCE,
             IssuedCertCodec.INSTANCE);
@@ -55,7 +54,6 @@ public final class ConnectCaMethods {
             Feature.MESH,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             CASignRequestCodec.INSTANCE,
             Codecs.STRING);
@@ -66,7 +64,6 @@ public final class ConnectCaMethods {
             Feature.MESH,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             CAConfigurationCodec.INSTANCE);
@@ -77,7 +74,6 @@ public final class ConnectCaMethods {
             Feature.MESH,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             CARequestCodec.INSTANCE,
             new NothingCodec());

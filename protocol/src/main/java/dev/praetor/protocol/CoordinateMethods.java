@@ -30,7 +30,6 @@ public final class CoordinateMethods {
             Feature.BASELINE,
             PermissionRules.of(check(Resource.NODE, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             CoordinateUpdateRequestCodec.INSTANCE,
             new NothingCodec());
@@ -41,7 +40,6 @@ public final class CoordinateMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.open(request -> ""),
             new NothingCodec(),
             Codecs.list(DatacenterMapCodec.INSTANCE));
@@ -52,7 +50,6 @@ public final class CoordinateMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(Resource.NODE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedCoordinatesCodec.INSTANCE);
@@ -63,7 +60,6 @@ public final class CoordinateMethods {
             Feature.BASELINE,
             PermissionRules.of(require(Resource.NODE, READ, NodeSpecificRequest::node)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
             IndexedCoordinatesCodec.INSTANCE);

@@ -24,7 +24,6 @@ public final class EnrollmentMethods {
             Feature.MESH,
             PermissionRules.of(check(NODE, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             CASignRequestCodec.INSTANCE,
             SignedResponseCodec.INSTANCE);
@@ -35,7 +34,6 @@ public final class EnrollmentMethods {
             Feature.MESH,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.openWrite(_ -> ""),
             Codecs.BYTES,
             Codecs.BYTES);

@@ -17,7 +17,6 @@ public final class FeatureMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
@@ -28,7 +27,6 @@ public final class FeatureMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             DCSpecificRequestCodec.INSTANCE,
             SupportedFeaturesCodec.INSTANCE);

@@ -32,7 +32,6 @@ public final class FederationMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.<FederationStateRequest>write()
                     .inPrimary(
                             (_, _, _) -> true,
@@ -47,7 +46,6 @@ public final class FederationMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.read(FederationStateQuery::targetDatacenter, FederationStateQuery::options),
             FederationStateQueryCodec.INSTANCE,
             FederationStateResponseCodec.INSTANCE);
@@ -58,7 +56,6 @@ public final class FederationMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedFederationStatesCodec.INSTANCE);
@@ -69,7 +66,6 @@ public final class FederationMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             DatacenterIndexedCheckServiceNodesCodec.INSTANCE);

@@ -44,7 +44,6 @@ public final class GatewayMethods {
             PermissionRules.of(
                     require(SERVICE, READ, ServiceSpecificRequest::serviceName), filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedCheckServiceNodesCodec.INSTANCE);
@@ -56,7 +55,6 @@ public final class GatewayMethods {
             PermissionRules.of(
                     require(SERVICE, READ, ServiceSpecificRequest::serviceName), filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedServiceDumpCodec.INSTANCE);
@@ -67,7 +65,6 @@ public final class GatewayMethods {
             Feature.MESH,
             PermissionRules.of(require(SERVICE, READ, GatewayMethods::gatewayName), filter(INTENTION)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IndexedIntentionsCodec.INSTANCE);

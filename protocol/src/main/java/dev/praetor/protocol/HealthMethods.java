@@ -42,7 +42,6 @@ public final class HealthMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedHealthChecksCodec.INSTANCE);
@@ -53,7 +52,6 @@ public final class HealthMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
             IndexedHealthChecksCodec.INSTANCE);
@@ -64,7 +62,6 @@ public final class HealthMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ChecksInStateRequestCodec.INSTANCE,
             IndexedHealthChecksCodec.INSTANCE);
@@ -75,7 +72,6 @@ public final class HealthMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             AllHealthRequestCodec.INSTANCE,
             HealthPageCodec.INSTANCE);

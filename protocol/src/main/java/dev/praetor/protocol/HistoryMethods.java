@@ -50,7 +50,6 @@ public final class HistoryMethods {
                     filter(ACL),
                     filter(OPERATOR)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             HistoryRequestCodec.INSTANCE,
             IndexedHistoryCodec.INSTANCE);
@@ -62,7 +61,6 @@ public final class HistoryMethods {
             PermissionRules.of(
                     check(KEY, Access.READ), check(KEY, Access.LIST), filter(KEY), filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             FollowRequestCodec.INSTANCE,
             FollowResponseCodec.INSTANCE);
@@ -73,7 +71,6 @@ public final class HistoryMethods {
             Feature.BASELINE,
             PermissionRules.of(check(KEY, WRITE), check(SERVICE, WRITE), check(INTENTION, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             RollbackRequestCodec.INSTANCE,
             RollbackResponseCodec.INSTANCE);
@@ -84,7 +81,6 @@ public final class HistoryMethods {
             Feature.HISTORY,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             EraseRequestCodec.INSTANCE,
             Codecs.UINT64);
@@ -98,7 +94,6 @@ public final class HistoryMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             JournalCopyRequestCodec.INSTANCE,
             JournalCopyCodec.INSTANCE);
@@ -109,7 +104,6 @@ public final class HistoryMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             JournalCopyRequestCodec.INSTANCE,
             Codecs.BOOL);

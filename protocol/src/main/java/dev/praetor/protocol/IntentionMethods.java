@@ -42,7 +42,6 @@ public final class IntentionMethods {
             Feature.BASELINE,
             PermissionRules.of(check(INTENTION, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IndexedIntentionsCodec.INSTANCE);
@@ -53,7 +52,6 @@ public final class IntentionMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(INTENTION)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             IntentionListRequestCodec.INSTANCE,
             IndexedIntentionsCodec.INSTANCE);
@@ -64,7 +62,6 @@ public final class IntentionMethods {
             Feature.BASELINE,
             PermissionRules.of(check(INTENTION, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IndexedIntentionMatchesCodec.INSTANCE);
@@ -75,7 +72,6 @@ public final class IntentionMethods {
             Feature.BASELINE,
             PermissionRules.of(check(SERVICE, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             IntentionQueryRequestCodec.INSTANCE,
             IntentionQueryCheckResponseCodec.INSTANCE);

@@ -47,7 +47,6 @@ public final class InternalMethods {
                     requireIf(InternalMethods::listsKeys, KEYRING, READ),
                     requireIf(request -> !listsKeys(request), KEYRING, WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.local(),
             KeyringRequestCodec.INSTANCE,
             KeyringResponsesCodec.INSTANCE);
@@ -58,7 +57,6 @@ public final class InternalMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedNodeDumpCodec.INSTANCE);
@@ -69,7 +67,6 @@ public final class InternalMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
             IndexedNodeDumpCodec.INSTANCE);
@@ -80,7 +77,6 @@ public final class InternalMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ServiceDumpRequestCodec.INSTANCE,
             IndexedNodesWithGatewaysCodec.INSTANCE);
@@ -91,7 +87,6 @@ public final class InternalMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ServiceDumpRequestCodec.INSTANCE,
             IndexedServiceListCodec.INSTANCE);
@@ -102,7 +97,6 @@ public final class InternalMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             CatalogSummaryCodec.INSTANCE);
@@ -113,7 +107,6 @@ public final class InternalMethods {
             Feature.BASELINE,
             PermissionRules.of(requireWithPlainError(EVENT, WRITE, EventFireRequest::name)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.local(),
             EventFireRequestCodec.INSTANCE,
             EventFireResponseCodec.INSTANCE);

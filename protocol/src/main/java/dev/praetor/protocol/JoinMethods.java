@@ -39,7 +39,6 @@ public final class JoinMethods {
             Feature.JOIN,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.openWrite(_ -> ""),
             JoinRequestCodec.INSTANCE,
             JoinResponseCodec.INSTANCE);
@@ -50,7 +49,6 @@ public final class JoinMethods {
             Feature.JOIN,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             NodeProofCodec.INSTANCE,
             Codecs.STRING);
@@ -61,7 +59,6 @@ public final class JoinMethods {
             Feature.JOIN,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.openWrite(_ -> ""),
             NodeProofCodec.INSTANCE,
             Codecs.STRING);
@@ -72,7 +69,6 @@ public final class JoinMethods {
             Feature.BASELINE,
             PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             RemoveRequestCodec.INSTANCE,
             Codecs.BOOL);

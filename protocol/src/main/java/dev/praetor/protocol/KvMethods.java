@@ -49,7 +49,6 @@ public final class KvMethods {
             Feature.BASELINE,
             PermissionRules.of(requireOnKey(READ, KeyRequest::key)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             KeyRequestCodec.INSTANCE,
             IndexedDirEntriesCodec.INSTANCE);
@@ -60,7 +59,6 @@ public final class KvMethods {
             Feature.BASELINE,
             PermissionRules.of(check(KEY, Access.LIST), filter(KEY)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             KeyRequestCodec.INSTANCE,
             IndexedDirEntriesCodec.INSTANCE);
@@ -71,7 +69,6 @@ public final class KvMethods {
             Feature.BASELINE,
             PermissionRules.of(check(KEY, Access.LIST), filter(KEY)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             KeyListRequestCodec.INSTANCE,
             IndexedKeyListCodec.INSTANCE);
@@ -93,7 +90,6 @@ public final class KvMethods {
             Feature.BASELINE,
             PermissionRules.of(check(KEY, Access.LIST), filter(KEY)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             KeyPageRequestCodec.INSTANCE,
             KeyPageCodec.INSTANCE);

@@ -35,4 +35,16 @@ public record Method<Q, R>(
                     name + " resolves its own token, so it must check its permissions itself");
         }
     }
+
+    /** Declares a method that has no metrics of its own. */
+    public Method(
+            String name,
+            Feature feature,
+            PermissionRules<Q> permissions,
+            RateClass rateClass,
+            Routing<Q> routing,
+            Codec<Q> requestCodec,
+            Codec<R> replyCodec) {
+        this(name, feature, permissions, rateClass, MethodMetrics.NONE, routing, requestCodec, replyCodec);
+    }
 }

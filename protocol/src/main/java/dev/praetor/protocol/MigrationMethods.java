@@ -21,7 +21,6 @@ public final class MigrationMethods {
             Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.sideEffectRead(),
             DCSpecificRequestCodec.INSTANCE,
             MigrationStatusCodec.INSTANCE);
@@ -32,7 +31,6 @@ public final class MigrationMethods {
             Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             MigrationRequestCodec.INSTANCE,
             MigrationStatusCodec.INSTANCE);
@@ -43,7 +41,6 @@ public final class MigrationMethods {
             Feature.MIGRATION,
             PermissionRules.of(require(ACL, WRITE)),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.write(),
             MigrationRequestCodec.INSTANCE,
             MigrationStatusCodec.INSTANCE);

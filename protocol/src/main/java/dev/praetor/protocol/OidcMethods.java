@@ -28,7 +28,6 @@ public final class OidcMethods {
             Feature.OIDC,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(OidcMethodNameCodec.INSTANCE));
@@ -39,7 +38,6 @@ public final class OidcMethods {
             Feature.OIDC,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.openWrite(ACLOIDCAuthURLRequest::datacenter),
             ACLOIDCAuthURLRequestCodec.INSTANCE,
             ACLOIDCAuthURLResponseCodec.INSTANCE);
@@ -50,7 +48,6 @@ public final class OidcMethods {
             Feature.OIDC,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.openWrite(ACLOIDCCallbackRequest::datacenter),
             ACLOIDCCallbackRequestCodec.INSTANCE,
             ACLTokenCodec.INSTANCE);

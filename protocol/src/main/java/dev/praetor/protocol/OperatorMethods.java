@@ -37,7 +37,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             RaftConfigurationResponseCodec.INSTANCE);
@@ -48,7 +47,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.write(),
             RaftRemovePeerRequestCodec.INSTANCE,
             new NothingCodec());
@@ -59,7 +57,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.write(),
             RaftRemovePeerRequestCodec.INSTANCE,
             new NothingCodec());
@@ -70,7 +67,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.write(),
             LeaderTransferRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -81,7 +77,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             AutopilotConfigCodec.INSTANCE);
@@ -92,7 +87,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, WRITE)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.write(),
             AutopilotSetConfigRequestCodec.INSTANCE,
             Codecs.BOOL);
@@ -103,7 +97,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             AutopilotHealthReplyCodec.INSTANCE);
@@ -114,7 +107,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             AutopilotStateCodec.INSTANCE);
@@ -125,7 +117,6 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.local(),
             OperatorUsageRequestCodec.INSTANCE,
             UsageCodec.INSTANCE);

@@ -67,7 +67,6 @@ public final class PeeringMethods {
             Feature.PEERING,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.openWrite(_ -> ""),
             SecretExchangeCodec.INSTANCE,
             Codecs.STRING);
@@ -78,7 +77,6 @@ public final class PeeringMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(Resource.SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedExportedServiceListCodec.INSTANCE);
@@ -89,7 +87,6 @@ public final class PeeringMethods {
             Feature.BASELINE,
             PermissionRules.of(check(Resource.SERVICE, Access.WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedPeeredServiceListCodec.INSTANCE);
@@ -102,7 +99,6 @@ public final class PeeringMethods {
                 Feature.PEERING,
                 PermissionRules.of(rule),
                 RateClass.READ,
-                MethodMetrics.NONE,
                 Routing.read(),
                 PeeringQueryCodec.INSTANCE,
                 response);
@@ -114,7 +110,6 @@ public final class PeeringMethods {
                 Feature.PEERING,
                 PermissionRules.of(require(Resource.PEERING, Access.WRITE)),
                 RateClass.WRITE,
-                MethodMetrics.NONE,
                 Routing.write(),
                 PeeringRequestCodec.INSTANCE,
                 response);

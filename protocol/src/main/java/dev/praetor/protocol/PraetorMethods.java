@@ -42,7 +42,6 @@ public final class PraetorMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(KEY), filter(NODE), filter(SERVICE), filter(SESSION)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             SearchRequestCodec.INSTANCE,
             IndexedSearchResultCodec.INSTANCE);
@@ -53,7 +52,6 @@ public final class PraetorMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ExplainHealthRequestCodec.INSTANCE,
             IndexedHealthExplanationCodec.INSTANCE);
@@ -64,7 +62,6 @@ public final class PraetorMethods {
             Feature.BASELINE,
             PermissionRules.of(requireIf(request -> !request.accessorId().isEmpty(), ACL, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ExplainAccessRequestCodec.INSTANCE,
             Codecs.list(ExplainedAccessCodec.INSTANCE));
@@ -75,7 +72,6 @@ public final class PraetorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(NODE, READ, ExplainListingRequest::node), check(SERVICE, READ)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ExplainListingRequestCodec.INSTANCE,
             IndexedListingExplanationCodec.INSTANCE);

@@ -38,7 +38,6 @@ public final class ProbeMethods {
                 Feature.BASELINE,
                 PermissionRules.none(),
                 RateClass.EXEMPT,
-                MethodMetrics.NONE,
                 Routing.open(_ -> ""),
                 request,
                 response);

@@ -49,7 +49,6 @@ public final class QueryMethods {
             Feature.BASELINE,
             PermissionRules.of(check(QUERY, READ), redact(ACL, WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             PreparedQuerySpecificRequestCodec.INSTANCE,
             IndexedPreparedQueriesCodec.INSTANCE);
@@ -60,7 +59,6 @@ public final class QueryMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(QUERY), redact(ACL, WRITE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedPreparedQueriesCodec.INSTANCE);
@@ -94,7 +92,6 @@ public final class QueryMethods {
                     Feature.BASELINE,
                     PermissionRules.of(filter(NODE), filter(SERVICE)),
                     RateClass.READ,
-                    MethodMetrics.NONE,
                     Routing.read(),
                     PreparedQueryExecuteRemoteRequestCodec.INSTANCE,
                     PreparedQueryExecuteResponseCodec.INSTANCE);

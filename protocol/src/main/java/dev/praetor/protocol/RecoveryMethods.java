@@ -38,7 +38,6 @@ public final class RecoveryMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             DCSpecificRequestCodec.INSTANCE,
             ServerStatusCodec.INSTANCE);
@@ -49,7 +48,6 @@ public final class RecoveryMethods {
             Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.leaderless(
                     DCSpecificRequest::datacenter, request -> request.options().token()),
             DCSpecificRequestCodec.INSTANCE,
@@ -61,7 +59,6 @@ public final class RecoveryMethods {
             Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.leaderless(
                     DCSpecificRequest::datacenter, request -> request.options().token()),
             DCSpecificRequestCodec.INSTANCE,
@@ -73,7 +70,6 @@ public final class RecoveryMethods {
             Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, READ)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.leaderless(
                     DCSpecificRequest::datacenter, request -> request.options().token()),
             DCSpecificRequestCodec.INSTANCE,
@@ -85,7 +81,6 @@ public final class RecoveryMethods {
             Feature.BASELINE,
             PermissionRules.of(check(OPERATOR, WRITE)),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.leaderless(
                     RecoveryRequest::datacenter,
                     request -> request.writeRequest().token()),
@@ -98,7 +93,6 @@ public final class RecoveryMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             NodeProofCodec.INSTANCE,
             GossipAccessCodec.INSTANCE);

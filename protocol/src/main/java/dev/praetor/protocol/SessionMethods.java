@@ -36,7 +36,6 @@ public final class SessionMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(SESSION)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             SessionSpecificRequestCodec.INSTANCE,
             IndexedSessionsCodec.INSTANCE);
@@ -47,7 +46,6 @@ public final class SessionMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(SESSION)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             SessionSpecificRequestCodec.INSTANCE,
             IndexedSessionsCodec.INSTANCE);
@@ -58,7 +56,6 @@ public final class SessionMethods {
             Feature.BASELINE,
             PermissionRules.of(filter(SESSION)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             NodeSpecificRequestCodec.INSTANCE,
             IndexedSessionsCodec.INSTANCE);

@@ -18,7 +18,6 @@ public final class SettingsMethods {
             Feature.SETTINGS,
             PermissionRules.none(),
             RateClass.WRITE,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             SettingsOfferCodec.INSTANCE,
             Codecs.BOOL);
@@ -29,7 +28,6 @@ public final class SettingsMethods {
             Feature.SETTINGS,
             PermissionRules.none(),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.open(_ -> ""),
             SettingsOfferCodec.INSTANCE,
             Codecs.BOOL);

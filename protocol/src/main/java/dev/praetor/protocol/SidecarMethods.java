@@ -30,7 +30,6 @@ public final class SidecarMethods {
             Feature.MESH,
             PermissionRules.of(filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedServiceListCodec.INSTANCE);
@@ -42,7 +41,6 @@ public final class SidecarMethods {
                     Feature.MESH,
                     PermissionRules.of(filter(SERVICE)),
                     RateClass.READ,
-                    MethodMetrics.NONE,
                     Routing.read(),
                     ServiceSpecificRequestCodec.INSTANCE,
                     IndexedServiceListCodec.INSTANCE);
@@ -54,7 +52,6 @@ public final class SidecarMethods {
             PermissionRules.of(
                     require(SERVICE, READ, ServiceSpecificRequest::serviceName), filter(NODE), filter(SERVICE)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             IndexedServiceTopologyCodec.INSTANCE);
@@ -65,7 +62,6 @@ public final class SidecarMethods {
             Feature.MESH,
             PermissionRules.of(require(SERVICE, READ, ServiceSpecificRequest::serviceName)),
             RateClass.READ,
-            MethodMetrics.NONE,
             Routing.read(),
             ServiceSpecificRequestCodec.INSTANCE,
             Codecs.STRING);

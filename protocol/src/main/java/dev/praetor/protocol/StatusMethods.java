@@ -17,7 +17,6 @@ public final class StatusMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.open(request -> ""),
             new NothingCodec(),
             new NothingCodec());
@@ -28,7 +27,6 @@ public final class StatusMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.open(DCSpecificRequest::datacenter),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.STRING);
@@ -39,7 +37,6 @@ public final class StatusMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.open(DCSpecificRequest::datacenter),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
@@ -50,7 +47,6 @@ public final class StatusMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            MethodMetrics.NONE,
             Routing.open(request -> ""),
             new NothingCodec(),
             RaftStatsCodec.INSTANCE);
