@@ -92,6 +92,7 @@ import dev.praetor.model.acl.ACLTokenDeleteRequestCodec;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenGetRequestCodec;
 import dev.praetor.model.acl.ACLTokenListRequest;
+import dev.praetor.model.acl.ACLTokenListRequestBuilder;
 import dev.praetor.model.acl.ACLTokenListRequestCodec;
 import dev.praetor.model.acl.ACLTokenListResponse;
 import dev.praetor.model.acl.ACLTokenListResponseCodec;
@@ -494,15 +495,11 @@ public final class AclMethods {
     private static ACLTokenListRequest globalTokens(ACLTokenListRequest request, String primary) {
         return request.datacenter().equals(primary)
                 ? request
-                : new ACLTokenListRequest(
-                        false,
-                        true,
-                        request.policy(),
-                        request.role(),
-                        request.authMethod(),
-                        request.serviceName(),
-                        primary,
-                        request.options());
+                : ACLTokenListRequestBuilder.from(request)
+                        .includeLocal(false)
+                        .includeGlobal(true)
+                        .datacenter(primary)
+                        .build();
     }
 
     /** Returns a copy of the request addressed to another datacenter. */

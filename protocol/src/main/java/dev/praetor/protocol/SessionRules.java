@@ -6,6 +6,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.session.Session;
+import dev.praetor.model.session.SessionBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,17 +34,10 @@ public final class SessionRules {
         if (nodeChecks == null || nodeChecks.isEmpty() || checks.equals(List.of(HealthCheck.SERF_HEALTH))) {
             checks = List.of();
         }
-        return new Session(
-                session.id(),
-                session.name(),
-                session.node(),
-                session.lockDelay(),
-                session.behavior(),
-                session.ttl(),
-                nodeChecks,
-                session.serviceChecks(),
-                checks.isEmpty() ? null : checks,
-                session.raftIndex());
+        return SessionBuilder.from(session)
+                .nodeChecks(nodeChecks)
+                .checks(checks.isEmpty() ? null : checks)
+                .build();
     }
 
     /** Validates a behavior and applies the default. */

@@ -36,15 +36,6 @@ public record AutopilotConfig(
 
     /** Returns a copy with the given indexes. */
     public AutopilotConfig withRaftIndex(RaftIndex index) {
-        return new AutopilotConfig(
-                cleanupDeadServers,
-                lastContactThreshold,
-                maxTrailingLogs,
-                minQuorum,
-                serverStabilizationTime,
-                redundancyZoneTag,
-                disableUpgradeMigration,
-                upgradeVersionTag,
-                index);
+        return AutopilotConfigBuilder.from(this).raftIndex(index).build();
     }
 }

@@ -57,61 +57,23 @@ public record QueryMeta(
 
     /** Returns a copy for a result from a past state. */
     public QueryMeta asPast() {
-        return new QueryMeta(
-                index,
-                lastContact,
-                knownLeader,
-                consistencyLevel,
-                notModified,
-                backend,
-                resultsFilteredByAcls,
-                true,
-                isProtected);
+        return QueryMetaBuilder.from(this).past(true).build();
     }
 
     /** Marks the result as protected if its health filter was skipped. */
     public QueryMeta protectedIf(boolean skipped) {
-        return skipped
-                ? new QueryMeta(
-                        index,
-                        lastContact,
-                        knownLeader,
-                        consistencyLevel,
-                        notModified,
-                        backend,
-                        resultsFilteredByAcls,
-                        past,
-                        true)
-                : this;
+        return skipped ? QueryMetaBuilder.from(this).isProtected(true).build() : this;
     }
 
     /** Returns a copy with the ACL filter flag set. */
     public QueryMeta filteredByAcls(boolean filtered) {
         return filtered == resultsFilteredByAcls
                 ? this
-                : new QueryMeta(
-                        index,
-                        lastContact,
-                        knownLeader,
-                        consistencyLevel,
-                        notModified,
-                        backend,
-                        filtered,
-                        past,
-                        isProtected);
+                : QueryMetaBuilder.from(this).resultsFilteredByAcls(filtered).build();
     }
 
     /** Returns a copy for a response that did not involve the leader. */
     public QueryMeta withoutLeader() {
-        return new QueryMeta(
-                index,
-                lastContact,
-                false,
-                consistencyLevel,
-                notModified,
-                backend,
-                resultsFilteredByAcls,
-                past,
-                isProtected);
+        return QueryMetaBuilder.from(this).knownLeader(false).build();
     }
 }
