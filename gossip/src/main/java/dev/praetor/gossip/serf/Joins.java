@@ -1,6 +1,7 @@
 package dev.praetor.gossip.serf;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.go.GoErrors;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.Member;
@@ -12,7 +13,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Collectors;
 
 /**
  * Contacts other members: explicit joins, rejoins after a restart, and reconnects to failed members (wire-gossip.md
@@ -47,7 +47,7 @@ final class Joins {
                 exchange.endIgnoringEvents();
             }
             if (result.reached() == 0) {
-                reply.fail(new PoolException(formatErrors(result.failures())));
+                reply.fail(new PoolException(GoErrors.format(result.failures())));
                 return;
             }
             if (core.phase() == Phase.ALIVE) {
@@ -56,12 +56,6 @@ final class Joins {
             reply.succeed(result.reached());
         });
         return reply;
-    }
-
-    /** Formats errors like Go's multierror. */
-    private static String formatErrors(List<String> failures) {
-        String count = failures.size() == 1 ? "1 error occurred" : failures.size() + " errors occurred";
-        return failures.stream().collect(Collectors.joining("\n\t* ", count + ":\n\t* ", "\n\n"));
     }
 
     /** Tries the previously known members in random order until one responds. */

@@ -13,20 +13,15 @@ import java.util.function.Function;
  *
  * @param toResponse builds the response
  */
-public record DatacenterRead<R>(
-        Api api, CommonParameters common, Method<DCSpecificRequest, R> method, Function<R, Response> toResponse)
+public record DatacenterRead<R>(Api api, Method<DCSpecificRequest, R> method, Function<R, Response> toResponse)
         implements Handler {
-
-    public DatacenterRead(Api api, Method<DCSpecificRequest, R> method, Function<R, Response> toResponse) {
-        this(api, api.parameters(), method, toResponse);
-    }
 
     @Override
     public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
         QueryOptions options = common.options(request);
         DCSpecificRequest rpcRequest =
                 new DCSpecificRequest(common.datacenter(request), null, QuerySourceCodec.ZERO, "", options);
-        return api.call(method, rpcRequest, request)
-                .map(response -> toResponse.apply(response.value()));
+        return api.call(method, rpcRequest, request).map(response -> toResponse.apply(response.value()));
     }
 }

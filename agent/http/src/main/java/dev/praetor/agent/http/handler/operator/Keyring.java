@@ -7,6 +7,7 @@ import dev.praetor.agent.http.JsonBody;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.base.go.GoErrors;
 import dev.praetor.base.go.GoNumbers;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.reply.Reply;
@@ -97,7 +98,7 @@ record Keyring(Api api) implements Handler {
         List<String> errors = new ArrayList<>();
         responses.forEach(response -> addErrors(response, errors));
         if (!errors.isEmpty()) {
-            throw new HttpError(500, formatErrors(errors));
+            throw new HttpError(500, GoErrors.format(errors));
         }
         if (request.method().equals("GET")) {
             return Response.json(JsonLists.encode(responses, KeyringResponseCodec.INSTANCE));
@@ -117,10 +118,5 @@ record Keyring(Api api) implements Handler {
         if (messages != null) {
             new TreeMap<>(messages).forEach((node, message) -> errors.add(node + ": " + message));
         }
-    }
-
-    private static String formatErrors(List<String> errors) {
-        String count = errors.size() == 1 ? "1 error occurred:" : errors.size() + " errors occurred:";
-        return count + "\n\t* " + String.join("\n\t* ", errors) + "\n\n";
     }
 }
