@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Damps the reports of one command. They count only once the command has succeeded. Owned by that command. */
+/**
+ * Applies flap damping to the check statuses in one command. The {@link FlapTable} is updated only once the command has
+ * succeeded. Owned by that command.
+ */
 final class DampedWrite {
     private static final String HELD = ServicePolicy.FLAPPING + " turned critical 3 times within ";
 

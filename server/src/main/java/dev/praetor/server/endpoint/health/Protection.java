@@ -41,7 +41,10 @@ public final class Protection {
                 .count();
     }
 
-    /** A sidecar's alias check does not tell the maintenance of its service from a failure. */
+    /**
+     * Whether an instance may be in maintenance. A sidecar with a critical alias check counts too, because that check
+     * looks the same whether its service has failed or is in maintenance.
+     */
     private static boolean mayBeInMaintenance(CheckServiceNode instance) {
         boolean sidecar =
                 instance.service() != null && instance.service().kind().equals("connect-proxy");
