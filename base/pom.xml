@@ -57,4 +57,27 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests of most modules use these fixtures too. -->
+            <id>fixtures</id>
+            <phase>package</phase>
+            <configuration>
+              <includes>
+                <include>**/EphemeralCa.class</include>
+                <include>**/ManualClock.class</include>
+                <include>**/ManualTimers.class</include>
+                <include>**/ManualTimers$*.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

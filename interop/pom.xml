@@ -112,6 +112,13 @@
       <artifactId>praetor-test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
+      <artifactId>praetor-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <!-- Every profile includes the slow tests of this module, since its own are slow. -->
   <profiles>

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Shortens intervals of minutes that have no setting, so that end-to-end tests need not wait for them. Such a test
- * starts its agent with {@code -Dpraetor.test.speedup=FACTOR}. In-process tests use {@link ManualTimers} instead.
+ * starts its agent with {@code -Dpraetor.test.speedup=FACTOR}. In-process tests use {@code ManualTimers} instead.
  */
 public final class TestSpeedup {
 
