@@ -10,9 +10,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
-import dev.praetor.check.CheckType;
-import dev.praetor.check.Output;
-import dev.praetor.check.StoredChecks;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.agentless.Agentless;
@@ -27,7 +24,6 @@ import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.agentless.CheckDefinitions;
-import dev.praetor.state.agentless.StoredDefinition;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.CheckKey;
@@ -179,14 +175,13 @@ public final class CheckTracker implements LeaderTask {
     }
 
     private synchronized @Nullable TrackedCheck define(StateSnapshot state, String id) {
-        StoredDefinition stored = CheckDefinitions.get(state, id);
-        CheckType type = stored == null ? null : StoredChecks.decode(stored.json());
+        TrackedCheck.Rules rules = TrackedCheck.Rules.stored(state, id);
         HealthCheck row = CatalogReads.check(state, Agentless.NODE, id);
-        if (stored == null || type == null || row == null) {
+        if (rules == null || row == null) {
             untrack(Agentless.NODE, id);
             return null;
         }
-        return put(row, TrackedCheck.Rules.of(stored.version(), type.probe()));
+        return put(row, rules);
     }
 
     @GuardedBy("this")
@@ -328,10 +323,7 @@ public final class CheckTracker implements LeaderTask {
             throw new RpcException(
                     ErrorCode.CHECK_WITHOUT_TTL, "CheckID \"" + beat.checkId() + "\" does not have associated TTL");
         }
-        AgentlessSettings current = leaseSettings();
-        int limit = Output.maximum(check.rules().outputMaxSize(), current.outputMaxSize());
-        String output = current.discardOutput() ? "" : Output.truncateHead(beat.output(), limit);
-        if (check.heartbeat(beat.status(), output, time.now())) {
+        if (check.heartbeat(beat, leaseSettings(), time.now())) {
             write(check, author.get());
         }
         WriteQueue.Write write = writes.latest(check);

@@ -1,14 +1,20 @@
 package dev.praetor.server.agentless;
 
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.CheckType;
 import dev.praetor.check.Output;
 import dev.praetor.check.Probe;
 import dev.praetor.check.StoredChecks;
 import dev.praetor.model.agentless.AgentlessSettings;
+import dev.praetor.model.agentless.CheckHeartbeat;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.ServicePolicy;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.agentless.CheckDefinitions;
+import dev.praetor.state.agentless.StoredDefinition;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leader's memory of one check: its latest report, TTL and lease. Times are nanoseconds of a {@link RunningTime}.
@@ -37,9 +43,16 @@ final class TrackedCheck {
      */
     record Rules(long version, Duration ttl, boolean leased, Duration deregisterAfter, int outputMaxSize) {
 
-        static Rules of(long version, Probe probe) {
+        /** Returns the rules of a cluster-owned check, or null if its definition is missing or unreadable. */
+        static @Nullable Rules stored(StateSnapshot state, String id) {
+            StoredDefinition stored = CheckDefinitions.get(state, id);
+            CheckType type = stored == null ? null : StoredChecks.decode(stored.json());
+            if (stored == null || type == null) {
+                return null;
+            }
+            Probe probe = type.probe();
             return new Rules(
-                    version,
+                    stored.version(),
                     probe.ttl(),
                     StoredChecks.hasLease(probe),
                     probe.deregisterCriticalServiceAfter(),
@@ -137,10 +150,12 @@ final class TrackedCheck {
     }
 
     /** Records a heartbeat, and returns whether the status changed. */
-    boolean heartbeat(String newStatus, String newOutput, long now) {
+    boolean heartbeat(CheckHeartbeat beat, AgentlessSettings settings, long now) {
+        int limit = Output.maximum(rules.outputMaxSize(), settings.outputMaxSize());
+        String newOutput = settings.discardOutput() ? "" : Output.truncateHead(beat.output(), limit);
         renewedAt = now;
         ttlExpired = false;
-        return set(newStatus, newOutput, true, now);
+        return set(beat.status(), newOutput, true, now);
     }
 
     boolean hasTtl() {
