@@ -5,8 +5,7 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A range of IP addresses with a common prefix. Validation and enforcement of a setting both use this parser, so they
- * cannot disagree.
+ * A range of IP addresses with a common prefix.
  *
  * @param address any address in the range; its host bits are kept, but {@link #contains} ignores them
  * @param bits the prefix length

@@ -8,6 +8,7 @@ import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.AgentlessSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Reads and validates the {@code agentless} settings. Pure. */
 public final class AgentlessConfig {
@@ -31,7 +32,7 @@ public final class AgentlessConfig {
                 settings.get(ServiceKeys.DISCARD_CHECK_OUTPUT));
     }
 
-    static void validate(RuntimeConfig config) throws ConfigException {
+    static void validate(RuntimeConfig config, Consumer<String> warnings) throws ConfigException {
         AgentlessSettings agentless = of(config);
         if (agentless.agentApi() && Agentless.isNode(config.node().name())) {
             throw new ConfigException("node_name is invalid: " + Agentless.RESERVED_NAME);
@@ -44,9 +45,13 @@ public final class AgentlessConfig {
             throw new ConfigException("agentless.max_checks must be at least 1, but is " + agentless.maxChecks());
         }
         for (String network : config.settings().get(AgentlessKeys.CHECK_CIDRS)) {
-            if (Subnet.parse(network) == null) {
+            if (!Cidr.isValid(network)) {
                 throw new ConfigException("agentless.check_cidrs has the invalid network " + GoQuote.quote(network)
                         + "; use CIDR notation, such as 10.0.0.0/8");
+            }
+            if (Subnet.parse(network) == null) {
+                warnings.accept("agentless.check_cidrs ignores the network " + GoQuote.quote(network)
+                        + "; use IPv4 notation without leading zeros, such as 10.0.0.0/8");
             }
         }
     }

@@ -20,7 +20,6 @@ import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.base.socket.Subnet;
 import dev.praetor.model.join.ClusterAuthority;
 import java.time.Duration;
 import java.util.HashSet;
@@ -71,7 +70,7 @@ final class CollectedRules {
         duration(DnsKeys.RECURSOR_TIMEOUT, "recursor_timeout");
         durations(DnsKeys.CACHE_MAX_AGE);
         for (String range : settings.get(HttpKeys.ALLOW_WRITE_HTTP_FROM)) {
-            if (Subnet.parse(range) == null) {
+            if (!Cidr.isValid(range)) {
                 collected.add("allow_write_http_from: invalid cidr: " + range);
             }
         }

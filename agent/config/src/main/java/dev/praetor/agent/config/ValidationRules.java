@@ -67,7 +67,7 @@ final class ValidationRules {
             throw new ConfigException("encrypt has invalid key: " + key.error());
         }
         MeshRules.check(settings, node, config.remote());
-        AgentlessConfig.validate(config);
+        AgentlessConfig.validate(config, warnings::add);
         AuditConfig.of(settings, warnings::add);
         if (node.server()) {
             CleanupConfig.validate(settings);
