@@ -40,10 +40,10 @@ record WriteChain(
      *       in flight. It follows the damper, so that it stops the damper's commands too.
      *   <li>{@link PhaseGate} rejects it while Consul serves the datacenter. It precedes the feature gate, so that a
      *       rejected command does not record a first use, which would prevent a downgrade.
-     *   <li>{@link FeatureGate} delays it until every server supports its feature. It follows every layer that creates
-     *       commands, so that none can put a command into the log that an older server cannot apply.
+     *   <li>{@link FeatureGate} rejects it unless every server supports its feature. It follows every layer that
+     *       creates commands, so that none can put a command into the log that an older server cannot apply.
      *   <li>{@link StampingConsensus} adds the time and the author. It is last, so that the time follows these waits
-     *       and every entry has a stamp, including the feature gate's own.
+     *       and every command has a stamp, including the feature gate's own.
      * </ol>
      */
     static WriteChain over(

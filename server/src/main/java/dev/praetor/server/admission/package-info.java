@@ -32,6 +32,9 @@
  *       ends, a <em>barrier</em> rejects new commands and waits for those in flight, so the last snapshot misses none.
  * </ul>
  *
+ * <p>The invariant does not cover the caller's own permissions. They are resolved before admission, so a write that is
+ * waiting or in flight is still applied if its token is deleted meanwhile.
+ *
  * <h2>The states of a write</h2>
  *
  * <pre>{@code
@@ -39,6 +42,7 @@
  *    |  \----- conflict -----> waiting
  *    v                            | no conflict remains
  * started <-----------------------+
+ *    |  \----- its check fails -------------------------------> an error
  *    |  \----- the quota, the barrier or a gate rejects it ---> NotAccepted
  *    v
  * proposed --- Raft is overloaded, or the term has ended -----> NotAccepted
@@ -48,9 +52,9 @@
  * Applied
  * }</pre>
  *
- * <p>A write holds its facts from its arrival, and its reserved bytes from its start, until it reaches one of the three
- * outcomes. {@code NotAccepted} is safe to retry. {@code Unknown} is not, because the next leader may still commit the
- * entry. {@code WriteChain.over} lists the layers that make these decisions, and explains their order.
+ * <p>A write holds its facts from its arrival, and its reserved bytes from its start, until it reaches an outcome.
+ * {@code NotAccepted} is safe to retry. {@code Unknown} is not, because the next leader may still commit the entry.
+ * {@code WriteChain.over} lists the layers that make these decisions, and explains their order.
  *
  * <h2>Why not something simpler</h2>
  *

@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
  * @param tokens resolves a token other than the caller's
  * @param datacenters sends RPCs to other datacenters
  * @param replication the link to the primary datacenter
- * @param features reports which features the cluster supports
+ * @param features reports which features the cluster supports; do not propose through it, which skips admission
  * @param events broadcasts events in the LAN pool
  * @param nodeNames resolves a Raft peer's ID to its node name
  * @param meshCa the mesh CA, which initializes on first use
