@@ -29,7 +29,7 @@
  *       leader acknowledges a write only after a majority has stored it. Any two majorities share a server.
  *   <li><b>Term rule.</b> A server keeps the highest term that it has seen on disk, including a term in which it voted.
  *       It rejects every message from a lower term. It follows whoever claims to lead in a higher term, even if it
- *       was the leader itself.
+ *       was the leader itself, and without checking that the sender is a voter.
  *   <li><b>Voter rule.</b> The list of voters is itself a log entry, called a <em>configuration</em>. A server obeys
  *       the last one in its log as soon as it has stored it. It votes only for a candidate on that list, and as a
  *       candidate it counts only the votes of that list. A leader changes the list only after a majority has stored an
@@ -44,6 +44,8 @@
  * <h2>Vocabulary</h2>
  *
  * <dl>
+ *   <dt>relay
+ *   <dd>To forward a client's request to Consul's servers, and return their response.
  *   <dt>record, phase
  *   <dd>The record is one row in Praetor's replicated state, so it survives the crash of Praetor's leader. It holds the
  *       phase (see the diagram), the last reserved term, and Consul's servers with the ends of their logs.
@@ -137,6 +139,13 @@
  * after any change of leader, their clients get an error and cannot know the outcome. Praetor then appends the seals,
  * and becomes active when two servers have accepted theirs.
  *
+ * <p>Why not copy A's whole log? A server cannot undo an entry that it has applied. If the takeover then failed, B and
+ * C could elect a leader that overwrites 103, and A's state would differ from theirs for good. Entry 102 is on a
+ * majority, so every future leader has it.
+ *
+ * <p>The seals share a term but not an index, so sealed logs break the log rule. That is harmless, because the seals
+ * never spread: a sealed server cannot become the leader, and a Consul leader overwrites them as conflicting entries.
+ *
  * <p>Suppose instead that Praetor's leader crashes when only A is sealed. Its successor finds {@code sealing}:
  *
  * <ul>
@@ -163,9 +172,10 @@
  * <p><b>Why there is one writer.</b> Praetor leaves {@code active} at step 4, before any server is unsealed. It never
  * returns from {@code unsealing} to {@code active}, because an unseal that seemed to fail may have arrived.
  *
- * <p><b>Why no write is lost.</b> Praetor accepts no write between steps 2 and 4: the hold lasts as long as its leader
- * leads, and a deposed leader cannot commit step 4. Every new voter has the final snapshot, so whichever wins has every
- * write. An older snapshot that arrives late has a term below U, and is rejected.
+ * <p><b>Why no write is lost.</b> If step 4 commits, Praetor has accepted no write since step 2. The leader that took
+ * the snapshot was holding all writes. A successor accepts writes only if its log lacks step 4, which then never
+ * commits. Every new voter has the final snapshot, so whichever wins has every write. An older snapshot that arrives
+ * late has a term below U, and is rejected.
  *
  * <h2>Crashes and partitions</h2>
  *
@@ -182,10 +192,12 @@
  *       An entry in a lower term is no proof, because a later attempt may have sealed a majority.
  *       Without that proof, Praetor fences the servers that respond in a new term, and seals again if a majority's logs
  *       are unchanged except for seals. A write acknowledged in the meantime would be on a majority, and so in one of
- *       those logs. The same goes for a change of voters. Until one case applies, it retries.
+ *       those logs. The same goes for a change of voters. If neither case applies, Praetor stops its heartbeats and
+ *       retries. If a log has changed, it first waits long enough for Consul to elect a leader above the new term.
  *   <li><b>In {@code active}</b> (including handback steps 1 to 3), Consul stays sealed through restarts and
  *       partitions. A minority that missed the seal cannot elect a leader. A failed handback just ends the hold.
- *   <li><b>In {@code unsealing}</b>, Praetor repeats steps 5 and 6 until they succeed.
+ *   <li><b>In {@code unsealing}</b>, Praetor repeats steps 5 and 6 until they succeed. It reserves no new term, and
+ *       stops sending once a log has grown past the unseal, which means that Consul has had a leader.
  * </ul>
  *
  * No argument above uses a clock. Timeouts decide only when to give up or retry. The price is availability: if Consul
