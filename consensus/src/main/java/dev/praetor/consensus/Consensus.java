@@ -123,7 +123,7 @@ public interface Consensus extends AutoCloseable {
 
     /**
      * Returns the milliseconds since the last contact with a leader: 0 on the leader, and -1 if there has been no
-     * contact. Cheap to call.
+     * contact. A former leader was in contact with one until it stepped down. Cheap to call.
      */
     long lastContactMillis();
 

@@ -1,6 +1,7 @@
 package dev.praetor.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
@@ -62,6 +63,14 @@ class JRaftConsensusTest extends DurableContract {
                         .isLessThan(term);
             }
         }
+    }
+
+    @Test
+    void formerLeaderReportsTheTimeSinceItSteppedDown() {
+        TestCluster cluster = open("a", "b", "c");
+        TestCluster.TestNode leader = awaitLeader(startAll(cluster));
+        cluster.isolate(leader.id());
+        await().atMost(Duration.ofSeconds(30)).until(() -> leader.consensus().lastContactMillis() > 0);
     }
 
     /** Counts the observer callbacks. */

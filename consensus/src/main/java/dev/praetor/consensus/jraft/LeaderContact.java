@@ -10,6 +10,9 @@ import java.util.function.Consumer;
 /**
  * Wraps the request handler to record the last contact with the leader and to detect when the leader's connection
  * closes. Thread-safe.
+ *
+ * <p>A member that was the leader counts from the moment it stepped down, as in hashicorp/raft. A leader that is cut
+ * off steps down about one election timeout after it last heard from a quorum.
  */
 final class LeaderContact implements RaftTransport.Handler {
 
@@ -19,6 +22,9 @@ final class LeaderContact implements RaftTransport.Handler {
     private volatile boolean hasContact;
     private volatile long lastContactNanos;
 
+    /** Confined to the feed's notifications. */
+    private boolean wasLeading;
+
     /**
      * @param onLeaderLost called with the current leadership when the leader's connection closes
      */
@@ -26,6 +32,20 @@ final class LeaderContact implements RaftTransport.Handler {
         this.next = next;
         this.feed = feed;
         this.onLeaderLost = onLeaderLost;
+        feed.listen(this::leadershipChanged);
+    }
+
+    private void leadershipChanged(Leadership leadership) {
+        // Notifications lag behind the feed, so the election counts too, or a former leader could briefly report -1.
+        if (wasLeading || leadership.leading()) {
+            recordContact();
+        }
+        wasLeading = leadership.leading();
+    }
+
+    private void recordContact() {
+        lastContactNanos = System.nanoTime();
+        hasContact = true;
     }
 
     @Override
@@ -35,8 +55,7 @@ final class LeaderContact implements RaftTransport.Handler {
             case VOTE, GET_FILE, TIMEOUT_NOW, READ_INDEX, PING -> false;
         };
         if (fromLeader && from.equals(feed.latest().leaderId())) {
-            lastContactNanos = System.nanoTime();
-            hasContact = true;
+            recordContact();
         }
         next.handle(from, kind, request, response);
     }
