@@ -16,6 +16,7 @@ import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.removal.RemovalDoneRequest;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.Caller;
@@ -90,12 +91,21 @@ final class CatalogCalls {
                         return read(fromLeader, tries - 1);
                     }
                     return router.call(HealthMethods.NODE_CHECKS, request, Caller.SELF)
-                            .map(checks -> new ReadResult(
-                                    view(
-                                            services.value().nodeServices(),
-                                            checks.value().healthChecks()),
-                                    removals(pending, started)));
+                            .then(checks -> !fromLeader
+                                            && (isTooOld(services.value().meta())
+                                                    || isTooOld(checks.value().meta()))
+                                    ? read(true, tries)
+                                    : Reply.of(new ReadResult(
+                                            view(
+                                                    services.value().nodeServices(),
+                                                    checks.value().healthChecks()),
+                                            removals(pending, started))));
                 });
+    }
+
+    /** Servers ignore the bound in the request, so the caller must check it. */
+    private static boolean isTooOld(QueryMeta meta) {
+        return meta.lastContact().compareTo(MAX_STALE) > 0;
     }
 
     /** The ages were measured after the call began. */

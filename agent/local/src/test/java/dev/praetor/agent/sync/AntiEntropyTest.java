@@ -122,6 +122,16 @@ class AntiEntropyTest {
     }
 
     @Test
+    void readsAgainFromTheLeaderIfAStaleReadIsOlderThanTwoSeconds() {
+        catalog.lag = Duration.ofSeconds(2);
+        start();
+        assertThat(catalog.reads).isEqualTo(1);
+        catalog.lag = Duration.ofMillis(2001);
+        timers.advance(Duration.ofMinutes(2));
+        assertThat(catalog.reads).isEqualTo(3);
+    }
+
+    @Test
     void pushWaitsForTheRoundThatIncludesTheChange() {
         start();
         catalog.holding = true;

@@ -13,6 +13,8 @@ import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.removal.PendingRemoval;
 import dev.praetor.model.removal.RemovalDoneRequest;
 import dev.praetor.model.request.DeregisterRequest;
+import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
@@ -23,6 +25,7 @@ import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +55,9 @@ final class FakeCatalog implements Router {
     @Nullable
     String failure;
 
+    /** The last contact that stale reads report. */
+    Duration lag = Duration.ZERO;
+
     boolean holding;
     int reads;
 
@@ -78,14 +84,17 @@ final class FakeCatalog implements Router {
         if (failure != null) {
             return Reply.failed(RpcException.received(failure));
         }
+        boolean stale =
+                request instanceof NodeSpecificRequest read && read.options().allowStale();
+        QueryMeta meta =
+                new QueryMetaBuilder().lastContact(stale ? lag : Duration.ZERO).build();
         if (method.equals(CatalogMethods.NODE_SERVICE_LIST)) {
             reads++;
             NodeServiceList list = new NodeServiceList(node, List.copyOf(services.values()));
-            return of(new IndexedNodeServiceList(
-                    list, removals.isEmpty() ? null : List.copyOf(removals), new QueryMetaBuilder().build()));
+            return of(new IndexedNodeServiceList(list, removals.isEmpty() ? null : List.copyOf(removals), meta));
         }
         if (method.equals(HealthMethods.NODE_CHECKS)) {
-            return of(new IndexedHealthChecks(List.copyOf(checks.values()), new QueryMetaBuilder().build()));
+            return of(new IndexedHealthChecks(List.copyOf(checks.values()), meta));
         }
         return switch (request) {
             case RemovalDoneRequest done -> {
