@@ -72,6 +72,14 @@ record AgentSettings(
         return values;
     }
 
+    /**
+     * Gives a suspected WAN member 2 s to refute. With the 300 ms of {@code -dev}, a busy machine declares healthy
+     * servers failed, and a keyring query or a member list then lacks them.
+     */
+    void extendWanSuspicion() {
+        values.merge("gossip_wan", Map.of("suspicion_mult", BigDecimal.valueOf(20)), AgentSettings::merged);
+    }
+
     private static @Nullable Object merged(@Nullable Object base, @Nullable Object override) {
         if (!(base instanceof Map<?, ?>) || !(override instanceof Map<?, ?>)) {
             return override;

@@ -51,6 +51,9 @@ final class Agents implements AutoCloseable {
             if (transcript.wakesBlockingQueries()) {
                 settings.values().putIfAbsent("telemetry", Map.of("prometheus_retention_time", "60s"));
             }
+            if (transcript.text().contains("retry_join_wan")) {
+                settings.extendWanSuspicion();
+            }
             agent = new Agent(executable, directory, settings, environment);
             agents.put(name, agent);
         }
