@@ -44,9 +44,9 @@ public final class Agent implements AutoCloseable {
         // Start the core first, so that it reads the Raft log while the rest is being built.
         UserEvents events = ClusterModule.install(agent);
         CertificateExpiryMonitor expiry = TlsModule.install(agent);
-        WatchModule.install(agent);
         FeatureChecks features = EnrollmentModule.install(agent);
         ApiModule http = ApiModule.install(agent, events);
+        WatchModule.install(agent, http.settings());
         local = LocalModule.install(agent, http);
         mesh = MeshModule.install(agent, http);
         gracefulLeave = new GracefulLeave(agent, local);

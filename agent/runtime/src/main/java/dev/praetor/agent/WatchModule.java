@@ -5,6 +5,7 @@ import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.http.InternalCalls;
+import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.watch.AgentWatches;
 import dev.praetor.agent.watch.ConfiguredWatch;
@@ -22,9 +23,9 @@ final class WatchModule {
 
     private WatchModule() {}
 
-    static void install(AgentContext agent) {
+    static void install(AgentContext agent, LiveSettings settings) {
         AgentWatches watches =
-                new AgentWatches(new InternalCalls(agent.routes), agent.tokens::ofRequests, agent.timers);
+                new AgentWatches(new InternalCalls(agent.routes, settings), agent.tokens::ofRequests, agent.timers);
         List<ConfiguredWatch> initial = new ArrayList<>();
         agent.lifecycle.onStart(Start.PREPARE, () -> initial.addAll(parse(agent.config, "")));
         agent.lifecycle.onStart(Start.WATCH, () -> watches.replace(initial));

@@ -35,6 +35,11 @@ public final class CachedReads {
                         .with(headers(cached)));
     }
 
+    /** Whether a response went through the cache. */
+    static boolean isCached(Response response) {
+        return response.headers().contains(HIT) || response.headers().contains(MISS);
+    }
+
     private static List<Response.Header> headers(Cached<?> cached) {
         return cached.hit()
                 ? List.of(HIT, new Response.Header("Age", Long.toString(cached.ageSeconds())))

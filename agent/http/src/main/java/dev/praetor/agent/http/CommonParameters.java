@@ -97,7 +97,9 @@ public final class CommonParameters {
      */
     public QueryOptions options(Request request) {
         Parameters parameters = request.parameters();
-        if (parameters.isEmpty() && request.header("Cache-Control") == null && !usesDiscoveryMaxStale(request)) {
+        if (parameters.isEmpty()
+                && request.header("Cache-Control") == null
+                && !usesDiscoveryMaxStale(request, api.settings())) {
             String token = token(request);
             return new QueryOptionsBuilder().token(token).build();
         }
@@ -151,18 +153,10 @@ public final class CommonParameters {
     private QueryOptionsBuilder readConsistency(Request request) {
         QueryOptionsBuilder options = new QueryOptionsBuilder();
         Parameters parameters = request.parameters();
-        boolean stale = parameters.has("stale");
+        Duration maxStale = maxStale(request, api.settings());
+        options.maxStaleDuration(maxStale);
+        boolean stale = parameters.has("stale") || !parameters.text("max_stale").isEmpty() || maxStale.isPositive();
         boolean consistent = parameters.has("consistent");
-        String maxStale = parameters.text("max_stale");
-        if (!maxStale.isEmpty()) {
-            Duration bound = duration(maxStale, "Invalid max_stale value \"" + maxStale + "\"");
-            options.maxStaleDuration(bound);
-            stale = true;
-        }
-        if (!stale && !consistent && !parameters.has("leader") && usesDiscoveryMaxStale(request)) {
-            options.maxStaleDuration(api.settings().discoveryMaxStale());
-            stale = true;
-        }
         if (stale && consistent) {
             throw new HttpError(400, "Cannot specify ?stale with ?consistent, conflicting semantics.");
         }
@@ -190,8 +184,23 @@ public final class CommonParameters {
                 text, () -> new HttpError(400, "Invalid min-index " + GoQuote.quote(text) + ": must be an index")));
     }
 
-    private boolean usesDiscoveryMaxStale(Request request) {
-        return api.settings().discoveryMaxStale().isPositive()
+    /**
+     * Returns how old a stale result may be. There is no bound unless the duration is positive.
+     *
+     * @throws HttpError 400 if {@code max_stale} is malformed
+     */
+    static Duration maxStale(Request request, HttpSettings settings) {
+        Parameters parameters = request.parameters();
+        String text = parameters.text("max_stale");
+        if (!text.isEmpty()) {
+            return duration(text, "Invalid max_stale value \"" + text + "\"");
+        }
+        boolean hasMode = parameters.has("stale") || parameters.has("consistent") || parameters.has("leader");
+        return !hasMode && usesDiscoveryMaxStale(request, settings) ? settings.discoveryMaxStale() : Duration.ZERO;
+    }
+
+    private static boolean usesDiscoveryMaxStale(Request request, HttpSettings settings) {
+        return settings.discoveryMaxStale().isPositive()
                 && request.method().equals("GET")
                 && (request.path().startsWith("/v1/catalog") || request.path().startsWith("/v1/health"));
     }

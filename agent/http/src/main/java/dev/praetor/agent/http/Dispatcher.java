@@ -170,9 +170,13 @@ final class Dispatcher {
     }
 
     /** Calls the handler. Anything it throws becomes a failed reply, so that the client always gets a response. */
-    static Reply<Response> invoke(HttpRequest request) {
+    Reply<Response> invoke(HttpRequest request) {
+        return invoke(request, settings.get());
+    }
+
+    static Reply<Response> invoke(HttpRequest request, HttpSettings settings) {
         try {
-            return PastReads.verified(request, request.route().handler().handle(request));
+            return PastReads.verified(request, StaleBound.handle(request, settings));
         } catch (RuntimeException | Error cause) {
             return Reply.failed(cause);
         }

@@ -47,6 +47,12 @@ record HttpRequest(
         return DecodeBudget.forRequest(reserve);
     }
 
+    /** Returns this request in the default consistency mode, which the leader serves. */
+    HttpRequest forLeader() {
+        QueryString query = parameters.without("stale").without("max_stale").withFlag("leader");
+        return new HttpRequest(head, route, query, body, bodyLength, remoteAddress, stream, reserve);
+    }
+
     /** The estimated size of the request line, headers and parameters, in bytes. */
     long headSize() {
         RequestTarget target = head.target();

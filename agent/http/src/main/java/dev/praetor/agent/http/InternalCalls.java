@@ -18,9 +18,11 @@ public final class InternalCalls {
     private static final String TOKEN = "X-Consul-Token";
 
     private final Routes routes;
+    private final LiveSettings settings;
 
-    public InternalCalls(Routes routes) {
+    public InternalCalls(Routes routes, LiveSettings settings) {
         this.routes = routes;
+        this.settings = settings;
     }
 
     /** A query parameter. */
@@ -50,7 +52,7 @@ public final class InternalCalls {
         }
         RequestHead head = new RequestHead("GET", target, headers(token), 0, false, false, false);
         HttpRequest request = new HttpRequest(head, route, parsed, new byte[0], 0, SELF);
-        Reply<Response> handlerReply = Dispatcher.invoke(request);
+        Reply<Response> handlerReply = Dispatcher.invoke(request, settings.get());
         PendingReply<Response> reply = new PendingReply<>(handlerReply::cancel);
         handlerReply.whenDone(outcome -> reply.succeed(
                 switch (outcome) {

@@ -6,6 +6,7 @@ import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -102,6 +103,18 @@ public final class QueryMetaHeaders {
                 leader,
                 new Response.Header(
                         "X-Consul-Lastcontact", Long.toString(meta.lastContact().toMillis())));
+    }
+
+    /** Returns the last contact of a response whose effective consistency is stale, and zero for any other. */
+    static Duration staleness(Response response) {
+        if (response.headers().contains(STALE)) {
+            for (Response.Header header : response.headers()) {
+                if (header.name().equals(NO_CONTACT.name())) {
+                    return Duration.ofMillis(Long.parseLong(header.value()));
+                }
+            }
+        }
+        return Duration.ZERO;
     }
 
     /** Converts a failed RPC to an error response with the metadata headers of an empty result. */

@@ -124,9 +124,16 @@ final class QueryString implements Parameters {
     }
 
     @Override
-    public Parameters without(String name) {
+    public QueryString without(String name) {
         return new QueryString(
                 parameters.stream().filter(each -> !each.name().equals(name)).toList());
+    }
+
+    /** Returns a copy with one more parameter, which has no value. */
+    QueryString withFlag(String name) {
+        List<Parameter> extended = new ArrayList<>(parameters);
+        extended.add(new Parameter(name, new byte[0]));
+        return new QueryString(extended);
     }
 
     @Override

@@ -234,7 +234,7 @@ class ProfileRoutesTest {
                 blocking,
                 timers,
                 Clock.SYSTEM);
-        InternalCalls calls = new InternalCalls(routes);
+        InternalCalls calls = new InternalCalls(routes, new LiveSettings(HttpSettings.defaults()));
         List<Integer> statuses = new ArrayList<>();
         for (String token : List.of("operator", "", "unknown")) {
             calls.get("/debug/pprof/symbol", List.of(), token)

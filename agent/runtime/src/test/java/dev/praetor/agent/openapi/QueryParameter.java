@@ -14,7 +14,10 @@ record QueryParameter(String name, String placeholder, boolean repeated, boolean
             Map.entry("dc", "The datacenter to use instead of the agent's"),
             Map.entry("stale", "Lets any server respond, even without a leader"),
             Map.entry("consistent", "Makes the leader confirm its leadership first"),
-            Map.entry("max_stale", "Allows a stale read that lags by at most this duration"),
+            Map.entry(
+                    "max_stale",
+                    "Allows a stale read. Discovery endpoints repeat it on the leader if it lags by more than this"
+                            + " duration"),
             Map.entry("min-index", "Waits until the server has applied this `X-Praetor-Index`"),
             Map.entry("index", "Blocks until the result is newer than this `X-Consul-Index`"),
             Map.entry("wait", "The longest time to block, such as `30s`"),

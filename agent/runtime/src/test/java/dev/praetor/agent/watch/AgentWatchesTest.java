@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.agent.http.Handler;
+import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.InternalCalls;
+import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
@@ -40,7 +42,11 @@ class AgentWatchesTest {
     private final SleepingTimers timers = new SleepingTimers("test-timers");
     private final OneService endpoint = new OneService();
     private final AgentWatches watches = new AgentWatches(
-            new InternalCalls(new Routes().get("/v1/catalog/services", "").handler(endpoint)), () -> "secret", timers);
+            new InternalCalls(
+                    new Routes().get("/v1/catalog/services", "").handler(endpoint),
+                    new LiveSettings(HttpSettings.defaults())),
+            () -> "secret",
+            timers);
 
     @AfterEach
     void close() {

@@ -73,7 +73,8 @@ public final class HttpKeys {
     public static final Key<Duration> DISCOVERY_MAX_STALE = RELOADABLE
             .duration("discovery_max_stale", ZERO, "DiscoveryMaxStale")
             .nonPositive(NonPositive.ZERO)
-            .doc("If positive, discovery requests default to stale reads of at most this age.");
+            .doc("If positive, catalog and health requests default to stale reads. An older result is read again"
+                    + " from the leader, which fails if there is none.");
     public static final Key<Boolean> DISABLE_UNPRINTABLE_FILTER = RELOADABLE
             .flag("disable_http_unprintable_char_filter", false, "DisableHTTPUnprintableCharFilter")
             .doc("Accepts paths with unprintable characters.");

@@ -7,7 +7,9 @@ import com.sun.net.httpserver.HttpServer;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.UiConfig;
 import dev.praetor.agent.http.AclGuard;
+import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.InternalCalls;
+import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Outcome;
@@ -39,10 +41,12 @@ class UiMetricsProxyTest {
         metrics.createContext("/", UiMetricsProxyTest::respond);
         metrics.start();
         config = config(true);
-        calls = new InternalCalls(new Routes()
-                .get("/v1/internal/ui/metrics-proxy/", "")
-                .handler(new AclGuard(LocalPermissions.OFF, request -> "", "n")
-                        .withPermissions(new ConfiguredMetrics(() -> config, executor))));
+        calls = new InternalCalls(
+                new Routes()
+                        .get("/v1/internal/ui/metrics-proxy/", "")
+                        .handler(new AclGuard(LocalPermissions.OFF, request -> "", "n")
+                                .withPermissions(new ConfiguredMetrics(() -> config, executor))),
+                new LiveSettings(HttpSettings.defaults()));
     }
 
     private UiConfig config(boolean enabled) {

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.http.AclGuard;
+import dev.praetor.agent.http.HttpSettings;
 import dev.praetor.agent.http.InternalCalls;
+import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.local.LocalState;
@@ -37,9 +39,11 @@ class EventListingTest {
     private final SleepingTimers timers = new SleepingTimers("test-timers");
     private final UserEvents events = new UserEvents("golden", new LocalState(), timers, Runnable::run);
     private final AclGuard guard = new AclGuard(LocalPermissions.OFF, request -> "", "golden");
-    private final InternalCalls calls = new InternalCalls(new Routes()
-            .get("/v1/event/list", "")
-            .handler(guard.withPermissions(new EventListing(events, QueryTimes.DEFAULT, guard))));
+    private final InternalCalls calls = new InternalCalls(
+            new Routes()
+                    .get("/v1/event/list", "")
+                    .handler(guard.withPermissions(new EventListing(events, QueryTimes.DEFAULT, guard))),
+            new LiveSettings(HttpSettings.defaults()));
     private long time = 1;
 
     @AfterEach
