@@ -24,22 +24,22 @@ public final class IndentedJson {
      * @param indentation the indent for each level
      */
     public static byte[] write(@Nullable Object tree, String indentation) {
-        return new IndentedJson(indentation).bytes(tree);
+        return text(tree, indentation).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Like {@link #write}, as a string. */
     public static String text(@Nullable Object tree, String indentation) {
-        return new String(write(tree, indentation), StandardCharsets.UTF_8);
+        return new IndentedJson(indentation).render(tree);
     }
 
     /** Returns compact JSON on one line. */
     public static byte[] compact(@Nullable Object tree) {
-        return new IndentedJson(null).bytes(tree);
+        return new IndentedJson(null).render(tree).getBytes(StandardCharsets.UTF_8);
     }
 
-    private byte[] bytes(@Nullable Object tree) {
+    private String render(@Nullable Object tree) {
         value(tree, 0);
-        return out.toString().getBytes(StandardCharsets.UTF_8);
+        return out.toString();
     }
 
     private void value(@Nullable Object value, int depth) {
