@@ -1,5 +1,6 @@
 package dev.praetor.migration.preflight;
 
+import dev.praetor.base.Lists;
 import dev.praetor.gossip.Pool;
 import dev.praetor.migration.standby.ConsulServers;
 import dev.praetor.model.acl.ACLAuthorizationResponse;
@@ -117,8 +118,8 @@ public record RpcPreflight(ServerContext context, ConsulServers consul, ServerAd
 
     private static List<Map<String, String>> gatewayMeta(IndexedFederationStates federation) {
         List<Map<String, String>> meta = new ArrayList<>();
-        for (FederationState state : orEmpty(federation.states())) {
-            for (CheckServiceNode gateway : orEmpty(state.meshGateways())) {
+        for (FederationState state : Lists.orEmpty(federation.states())) {
+            for (CheckServiceNode gateway : Lists.orEmpty(state.meshGateways())) {
                 NodeService service = gateway.service();
                 if (service != null && service.meta() != null) {
                     meta.add(service.meta());
@@ -126,15 +127,5 @@ public record RpcPreflight(ServerContext context, ConsulServers consul, ServerAd
             }
         }
         return meta;
-    }
-
-    private static <T> List<T> orEmpty(@Nullable List<T> list) {
-        return list == null ? List.of() : list;
-    }
-
-    /** Omits the token. */
-    @Override
-    public String toString() {
-        return "RpcPreflight[server=" + server + "]";
     }
 }
