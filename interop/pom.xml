@@ -296,28 +296,44 @@
             <PRAETOR_SKIP_BUILD>1</PRAETOR_SKIP_BUILD>
           </environmentVariables>
         </configuration>
-        <!-- The tests run in three groups, by how much CPU time they need and how well they tolerate other load. -->
+        <!-- The tests are grouped by how much CPU time they need and how well they tolerate other load. Each group is a stage of .ci/run. -->
         <executions>
           <execution>
             <!-- These keep two cores busy on their own, and some of their steps have short deadlines. -->
-            <id>exclusive</id>
+            <id>transcripts</id>
             <goals>
               <goal>integration-test</goal>
+              <goal>verify</goal>
             </goals>
             <configuration>
               <forkCount>1</forkCount>
               <skipITs>${test.chosen}</skipITs>
               <includes>
                 <include>**/golden/*Test.java</include>
+              </includes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Playwright runs two browsers at a time. -->
+            <id>browser</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <forkCount>1</forkCount>
+              <skipITs>${test.chosen}</skipITs>
+              <includes>
                 <include>**/BrowserTest.java</include>
               </includes>
             </configuration>
           </execution>
           <execution>
             <!-- Each of these runs several agents under load for minutes. -->
-            <id>heavy</id>
+            <id>faults</id>
             <goals>
               <goal>integration-test</goal>
+              <goal>verify</goal>
             </goals>
             <configuration>
               <forkCount>2</forkCount>
@@ -332,8 +348,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- These mostly wait for agents, or run at a low priority. -->
-            <id>light</id>
+            <!-- These mostly wait for agents. -->
+            <id>end-to-end</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>

@@ -11,7 +11,7 @@
   <artifactId>praetor-lint</artifactId>
   <packaging>pom</packaging>
   <name>Praetor build: lint</name>
-  <description>The class path of Error Prone and NullAway, for .ci/lint. Not a module of the build.</description>
+  <description>The class path of Error Prone and NullAway, for .ci/compile. Not a module of the build.</description>
   <properties>
     <!-- The version that Error Prone depends on; the parent manages an older one. -->
     <protobuf.version>4.33.2</protobuf.version>
@@ -26,6 +26,12 @@
       <groupId>com.uber.nullaway</groupId>
       <artifactId>nullaway</artifactId>
       <version>${nullaway.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Error Prone needs it at run time; the parent only provides it. -->
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
     </dependency>
   </dependencies>
 </project>
