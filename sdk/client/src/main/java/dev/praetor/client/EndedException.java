@@ -4,10 +4,10 @@ package dev.praetor.client;
  * Thrown when a call does not complete because its thread was interrupted or the client was closed.
  *
  * {@snippet lang = java :
- * Watch<Optional<String>> colour = client.keys().watch("app/colour");
- * colour.close();
+ * Watch<Optional<String>> color = client.keys().watch("app/color");
+ * color.close();
  * try {
- *     colour.current();
+ *     color.current();
  * } catch (EndedException closed) {
  *     System.err.println(closed.getMessage());
  * }

@@ -41,7 +41,7 @@ public final class Key<T> {
     /**
      * Returns a key whose value is a UTF-8 string.
      *
-     * @param name the key name, such as {@code app/colour}
+     * @param name the key name, such as {@code app/color}
      * @return the key
      */
     public static Key<String> text(String name) {

@@ -10,13 +10,13 @@ import java.util.function.UnaryOperator;
  * The cluster's key/value store.
  *
  * {@snippet lang = java :
- * client.keys().put("app/colour", "blue");
- * String colour = client.keys().get("app/colour").orElse("grey");
+ * client.keys().put("app/color", "blue");
+ * String color = client.keys().get("app/color").orElse("grey");
  * SortedMap<String, String> all = client.keys().list("app/");
  * }
  *
  * <p>Except for the watch methods, every method blocks until the cluster responds and throws a {@link PraetorException}
- * on failure. A missing key is not a failure. Key names are paths without a leading slash, such as {@code app/colour}.
+ * on failure. A missing key is not a failure. Key names are paths without a leading slash, such as {@code app/color}.
  * Thread-safe.
  */
 public interface Keys {

@@ -33,14 +33,14 @@ public interface Metrics {
     /**
      * Called when the query behind a watch, binding or balancer has a new result.
      *
-     * @param watch the watched path, such as {@code kv/app/colour} or {@code health/service/orders}
+     * @param watch the watched path, such as {@code kv/app/color} or {@code health/service/orders}
      */
     default void watchUpdated(String watch) {}
 
     /**
      * Called each time such a query fails or is denied.
      *
-     * @param watch the watched path, such as {@code kv/app/colour} or {@code health/service/orders}
+     * @param watch the watched path, such as {@code kv/app/color} or {@code health/service/orders}
      */
     default void watchFailed(String watch) {}
 

@@ -15,8 +15,8 @@ import javax.net.ssl.SSLContext;
  *
  * {@snippet lang = java :
  * try (PraetorClient client = PraetorClient.create()) {
- *     client.keys().put("app/colour", "blue");
- *     System.out.println(client.keys().get("app/colour").orElse("grey"));
+ *     client.keys().put("app/color", "blue");
+ *     System.out.println(client.keys().get("app/color").orElse("grey"));
  * }
  * }
  *
@@ -180,8 +180,8 @@ public interface PraetorClient extends AutoCloseable {
      * Runs blocking calls asynchronously, on a virtual thread if the JVM supports them.
      *
      * {@snippet lang = java :
-     * CompletableFuture<String> colour = client.async(() -> client.keys().get("app/colour").orElse("blue"));
-     * colour.thenAccept(System.out::println);
+     * CompletableFuture<String> color = client.async(() -> client.keys().get("app/color").orElse("blue"));
+     * color.thenAccept(System.out::println);
      * }
      *
      * @param <T> the result type
@@ -194,7 +194,7 @@ public interface PraetorClient extends AutoCloseable {
      * Returns a view of this client that sends its requests to another datacenter.
      *
      * {@snippet lang = java :
-     * String colour = client.datacenter("dc2").keys().get("app/colour").orElse("grey");
+     * String color = client.datacenter("dc2").keys().get("app/color").orElse("grey");
      * }
      *
      * @param name the datacenter name, such as {@code dc2}

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  *
  * {@snippet lang = java :
  * try {
- *     client.keys().put("app/colour", "blue");
+ *     client.keys().put("app/color", "blue");
  * } catch (PraetorException failure) {
- *     System.err.println("Failed to set the colour: " + failure.getMessage());
+ *     System.err.println("Failed to set the color: " + failure.getMessage());
  * }
  * }
  *

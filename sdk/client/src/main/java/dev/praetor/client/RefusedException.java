@@ -7,7 +7,7 @@ package dev.praetor.client;
  *
  * {@snippet lang = java :
  * try {
- *     client.transaction().unchanged(seen).delete("app/colour").commit();
+ *     client.transaction().unchanged(seen).delete("app/color").commit();
  * } catch (RefusedException refused) {
  *     System.err.println(refused.getMessage()); // names each condition that does not hold
  * }

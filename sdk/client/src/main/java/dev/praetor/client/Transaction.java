@@ -7,8 +7,8 @@ package dev.praetor.client;
  * Versioned<String> owner = client.keys().read(Key.text("app/owner")).orElseThrow();
  * client.transaction()
  *         .unchanged(owner)
- *         .put("app/colour", "green")
- *         .delete("app/old-colour")
+ *         .put("app/color", "green")
+ *         .delete("app/old-color")
  *         .commit();
  * }
  *

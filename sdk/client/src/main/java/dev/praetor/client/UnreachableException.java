@@ -4,11 +4,11 @@ package dev.praetor.client;
  * Thrown when no agent responds in time. Nothing was written.
  *
  * {@snippet lang = java :
- * String colour;
+ * String color;
  * try {
- *     colour = client.keys().get("app/colour").orElse("grey");
+ *     color = client.keys().get("app/color").orElse("grey");
  * } catch (UnreachableException away) {
- *     colour = "grey";
+ *     color = "grey";
  * }
  * }
  *

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
  * A value that stays in sync with the cluster and survives agent and network failures.
  *
  * {@snippet lang = java :
- * Watch<Optional<String>> colour = client.keys().watch("app/colour");
- * colour.onChange(value -> System.out.println(value.orElse("grey")));
+ * Watch<Optional<String>> color = client.keys().watch("app/color");
+ * color.onChange(value -> System.out.println(value.orElse("grey")));
  * }
  *
  * <p>Read it with {@link #current}, with listeners, by iterating, or as a {@link Flow.Publisher}. A slow consumer may

@@ -4,7 +4,7 @@ package dev.praetor.testing;
  * Assertions for a {@link PraetorServer}. Import {@link #assertThat} statically alongside AssertJ's.
  *
  * {@snippet lang = java :
- * assertThat(server).hasHealthyService("web").hasKey("app/colour", "blue");
+ * assertThat(server).hasHealthyService("web").hasKey("app/color", "blue");
  * }
  */
 public final class PraetorAssertions {

@@ -11,7 +11,7 @@ import java.time.Duration;
  *
  * {@snippet lang = java :
  * @RegisterExtension
- * static PraetorServer server = PraetorServer.create().withConsulCommand("kv put app/colour blue");
+ * static PraetorServer server = PraetorServer.create().withConsulCommand("kv put app/color blue");
  * }
  *
  * <p>In a static field, the server lives as long as the class and is reset before each test to the state it had before

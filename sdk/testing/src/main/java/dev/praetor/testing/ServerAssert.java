@@ -100,7 +100,7 @@ public final class ServerAssert {
     /**
      * Verifies that a key has the given value.
      *
-     * @param key the key name, such as {@code app/colour}
+     * @param key the key name, such as {@code app/color}
      * @param value the exact expected value
      * @return this assertion
      */
@@ -113,7 +113,7 @@ public final class ServerAssert {
     /**
      * Verifies that a key does not exist.
      *
-     * @param key the key name, such as {@code app/colour}
+     * @param key the key name, such as {@code app/color}
      * @return this assertion
      */
     public ServerAssert hasNoKey(String key) {

@@ -41,7 +41,7 @@ public record WatchQuery(String target, CursorType cursorType) {
         return target.startsWith("/v1/kv/") || target.startsWith("/v1/health/service/");
     }
 
-    /** Returns the path without {@code /v1/} and parameters, such as {@code kv/app/colour}. */
+    /** Returns the path without {@code /v1/} and parameters, such as {@code kv/app/color}. */
     String name() {
         return target.split("\\?", 2)[0].replaceFirst("^/v1/", "");
     }
