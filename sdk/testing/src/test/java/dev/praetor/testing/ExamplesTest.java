@@ -104,7 +104,7 @@ class ExamplesTest {
         }
         return "@PraetorTest class Example {\n@Test void holds(PraetorServer server) {\n"
                 + "server.register(\"web\", 80, Duration.ofHours(1));\n"
-                + "server.client().keys().put(\"app/colour\", \"blue\");\n" + code + "\n}\n}\n";
+                + "server.client().keys().put(\"app/color\", \"blue\");\n" + code + "\n}\n}\n";
     }
 
     /** Runs the examples and returns the failures' stack traces. */
