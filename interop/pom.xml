@@ -290,8 +290,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- Halves the CPU time of a short-lived agent. AgentEnvironment.PRODUCTION overrides it. -->
-            <PRAETOR_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:CompileThresholdScaling=1</PRAETOR_JAVA_OPTIONS>
+            <!-- Compiles less and later, which more than halves the CPU time of a short-lived agent. AgentEnvironment.PRODUCTION overrides it. -->
+            <PRAETOR_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:CompileThresholdScaling=8</PRAETOR_JAVA_OPTIONS>
             <!-- Maven has just built Praetor, and scanning the sources would slow down every command by a third. -->
             <PRAETOR_SKIP_BUILD>1</PRAETOR_SKIP_BUILD>
           </environmentVariables>

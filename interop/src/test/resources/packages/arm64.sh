@@ -7,8 +7,10 @@ ip link set lo up
 # Executables look for the dynamic linker in /lib.
 ln -s usr/lib "$root/lib"
 classpath=$(sed "s#lib/#$program/lib/#g" "$program/lib/classpath")
-# Bypass the launcher, because the kernel cannot execute arm64 binaries directly.
-qemu-aarch64-static -L "$root" "$program/runtime/bin/java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+# Bypass the launcher, because the kernel cannot execute arm64 binaries directly. The emulator's default processor has pointer
+# authentication, which Debian's binaries use on every call and which is very slow to emulate.
+qemu-aarch64-static -cpu cortex-a72 -L "$root" "$program/runtime/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
+    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
     -Djava.library.path="$program/lib/native" -cp "$classpath" dev.praetor.cli.Main agent -server -bootstrap-expect 1 -data-dir "$root/data" -bind 127.0.0.1 \
     >"$root/log" 2>&1 &
 agent=$!

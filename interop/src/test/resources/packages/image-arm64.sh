@@ -5,7 +5,7 @@ set -eu
 mount -t proc proc "$root/proc"
 cp /usr/bin/qemu-aarch64-static "$root/emulator"
 for program in bin/curl bin/dumb-init bin/setpriv lib/praetor/runtime/bin/java; do
-    chroot "$root" /emulator "/usr/$program" --version
+    chroot "$root" /emulator -cpu cortex-a72 "/usr/$program" --version
 done
 chroot "$root" /emulator /usr/bin/mkfifo /tmp/pipe
 for package in "$root"/var/lib/dpkg/status.d/*; do
