@@ -169,11 +169,11 @@ final class Dispatcher {
         return address != null && settings.get().allowWriteFrom().stream().anyMatch(range -> range.contains(address));
     }
 
-    /** Calls the handler. Anything it throws becomes a failed reply, so that the client always gets a response. */
-    Reply<Response> invoke(HttpRequest request) {
+    Reply<Response> invokeWithCurrentSettings(HttpRequest request) {
         return invoke(request, settings.get());
     }
 
+    /** Calls the handler. Anything it throws becomes a failed reply, so that the client always gets a response. */
     static Reply<Response> invoke(HttpRequest request, HttpSettings settings) {
         try {
             return PastReads.verified(request, StaleBound.handle(request, settings));

@@ -43,8 +43,8 @@ final class Exchange implements Consumer<Outcome<Response>> {
 
     private void invoke() {
         Reply<Response> started = request.isSlow()
-                ? workers.switchToWorker().then(now -> dispatcher.invoke(request))
-                : dispatcher.invoke(request);
+                ? workers.switchToWorker().then(now -> dispatcher.invokeWithCurrentSettings(request))
+                : dispatcher.invokeWithCurrentSettings(request);
         reply = started;
         started.whenDone(this);
     }
