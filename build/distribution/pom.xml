@@ -193,6 +193,7 @@
                 <argument>${project.build.directory}/praetor</argument>
                 <argument>${project.version}</argument>
                 <argument>${distribution.caches}</argument>
+                <argument>goals ${session.goals}, without tests tagged ${test.excluded}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -1,10 +1,14 @@
 #!/bin/sh
-# finish.sh DIRECTORY VERSION all|dev: the last packaging step. Removes jars that are no longer on the class path, gives
+# finish.sh DIRECTORY VERSION all|dev [BUILD]: the last packaging step. Removes jars that are no longer on the class path, gives
 # the others the timestamp they have in the archive (the ahead-of-time cache checks it), records the version and commit,
 # creates the caches and marks the build as complete. `dev` creates only the caches for `agent -dev` and for commands.
 set -e
 home=$1
 caches=${3#all}
+# BUILD describes the Maven run. The other caches take a minute, which the fast tests of `mvn verify` would not win back.
+case ${4-} in
+    *'verify], without tests tagged slow') caches=dev ;;
+esac
 # If training fails, the previous build's caches must not survive: the JVM would run their outdated classes.
 rm -rf "$home/cache"
 "$(sh "$home/praetor" --jdk)/bin/java" -XX:TieredStopAtLevel=1 "$(dirname "$0")/Unsign.java" "$home"/lib/bc*.jar

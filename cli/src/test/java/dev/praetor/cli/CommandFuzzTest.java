@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that commands always finish with a regular exit code. Feeds them seeded random flags, arguments and files, and
  * agent responses with random JSON, truncated JSON and unusual statuses.
  */
+@Tag("slow")
 class CommandFuzzTest {
 
     private static final int ROUNDS = 4_000;

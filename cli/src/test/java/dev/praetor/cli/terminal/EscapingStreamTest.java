@@ -10,8 +10,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class EscapingStreamTest {
 
     private static final String TITLE = "\u001b]0;owned\u0007";

@@ -43,10 +43,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Recovers running members from lost quorum. */
+@Tag("slow")
 class OnlineRecoveryTest {
     private static final CommitListener NO_OP_LISTENER = new CommitListener() {
         @Override

@@ -27,12 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests recovery from quorum loss with {@code raft/peers.json}. The messages match Consul 1.21.4. */
+@Tag("slow")
 class RecoveryTest {
 
     private static final CommitListener NO_OP_LISTENER = new CommitListener() {

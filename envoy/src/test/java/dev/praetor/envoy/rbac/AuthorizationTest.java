@@ -28,9 +28,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Evaluates the generated filters as Envoy does, and compares each decision with the documented intention model. */
+@Tag("slow")
 class AuthorizationTest {
     private static final String DOMAIN = Recordings.TRUST_DOMAIN;
     private static final String PEER_DOMAIN = "66666666-7777-8888-9999-000000000000.consul";

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks that no input crashes a decoder or makes it exceed its limits. Seeded; use {@code -Dpraetor.fuzz.rounds} for
  * longer runs.
  */
+@Tag("slow")
 final class FuzzTest {
 
     private static final long SEED = Seed.VALUE;

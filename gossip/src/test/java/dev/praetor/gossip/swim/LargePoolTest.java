@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
  * Runs a {@link LargePool}. The properties {@code praetor.pool.members} and {@code praetor.pool.seed} select a larger run
  * than the default.
  */
+@Tag("slow")
 class LargePoolTest {
     private static final int MEMBERS = Integer.getInteger("praetor.pool.members", 200);
     private static final long SEED = Long.getLong("praetor.pool.seed", 1);

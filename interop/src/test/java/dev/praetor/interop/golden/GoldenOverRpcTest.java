@@ -2,8 +2,10 @@ package dev.praetor.interop.golden;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Profile;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -23,7 +25,9 @@ final class GoldenOverRpcTest {
     Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) {
         Profile.require("recorded");
         assumeTrue(System.getProperty("praetor.golden.executable") == null, "only Praetor has the msgpack test router");
-        return new Scenarios(scratch, Map.of("PRAETOR_TEST_ROUTER", "msgpack"))
+        Map<String, String> environment = new HashMap<>(AgentEnvironment.PRODUCTION);
+        environment.put("PRAETOR_TEST_ROUTER", "msgpack");
+        return new Scenarios(scratch, environment)
                 .tests(transcript -> !transcript.testsCli() && !transcript.hasSeveralAgents());
     }
 }

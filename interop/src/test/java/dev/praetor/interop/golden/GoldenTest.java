@@ -1,7 +1,7 @@
 package dev.praetor.interop.golden;
 
-import dev.praetor.interop.agent.AgentEnvironment;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -18,7 +18,6 @@ final class GoldenTest {
 
     @TestFactory
     Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) {
-        return new Scenarios(scratch, AgentEnvironment.PRODUCTION)
-                .tests(transcript -> Scenarios.areSelected() || !transcript.isSlow());
+        return new Scenarios(scratch, Map.of()).tests(transcript -> Scenarios.areSelected() || !transcript.isSlow());
     }
 }

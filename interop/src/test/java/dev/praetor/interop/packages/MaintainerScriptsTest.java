@@ -4,6 +4,7 @@ import dev.praetor.interop.agent.Executable;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Installs, upgrades and removes the Debian package with the real dpkg on a scratch system. The checks are in the
  * script.
  */
+@Tag("slow")
 final class MaintainerScriptsTest {
 
     @ParameterizedTest

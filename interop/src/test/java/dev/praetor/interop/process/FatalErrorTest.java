@@ -7,10 +7,12 @@ import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service manager can tell a crash from a requested stop by the exit status. */
+@Tag("slow")
 final class FatalErrorTest {
 
     @TempDir

@@ -11,10 +11,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests signal handling in an agent started under {@code nohup} (spec/cli.md section 1.7). */
+@Tag("slow")
 final class SignalsTest {
 
     @TempDir

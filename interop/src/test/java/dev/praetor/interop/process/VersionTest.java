@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where the packaged binary shows Praetor's own version and commit. */
+@Tag("slow")
 class VersionTest {
 
     private static final Pattern PRAETOR_LINE =

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the ACL tokens in a Consul snapshot are enforced as soon as it is restored. */
+@Tag("slow")
 final class RestoredAclsTest {
 
     /** The management token of the cluster that the snapshot came from. */

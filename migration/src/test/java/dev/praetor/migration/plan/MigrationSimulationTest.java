@@ -10,11 +10,13 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs migrations under faults; {@link Writes} checks safety. {@code -Dpraetor.migration.rounds=N} runs it longer. */
+@Tag("slow")
 final class MigrationSimulationTest {
 
     private static final int ROUNDS = Integer.getInteger("praetor.migration.rounds", 40);

@@ -11,10 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** For any input, a reader returns a value or throws its own exception, without hanging or exhausting memory. */
+@Tag("slow")
 class CodecFuzzTest {
 
     private static final String SEED_BODY =

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Paging, counts, write indexes, key TTLs and the health of all services, through a follower's HTTP API. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ApiExtensionsTest {
 
     private final EmbeddedCluster cluster = new EmbeddedCluster(3, List.of(ApiClient.ACLS));

@@ -35,9 +35,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a secondary datacenter's CA on one test server's log, with another test server as its primary. */
+@Tag("slow")
 class SecondaryCaTest {
 
     private final TestServer primary = new TestServer();

@@ -64,6 +64,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -71,6 +72,7 @@ import org.junit.jupiter.params.ParameterizedTest;
  * Changes every replicated kind in a primary datacenter whose followers lag, while each request of the secondary reaches
  * a random server. Every write stores its step number as the object's version.
  */
+@Tag("slow")
 class ConvergenceTest {
 
     private static final String ROOT = "aaaaaaaa-0000-4000-8000-000000000001";

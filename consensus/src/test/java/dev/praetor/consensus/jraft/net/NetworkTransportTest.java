@@ -30,9 +30,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests connections between members, without Raft (ARCHITECTURE.md section 5). */
+@Tag("slow")
 class NetworkTransportTest {
 
     private static final String CLUSTER = "6b0c6f0e";

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.Options;
@@ -25,6 +26,7 @@ import org.rocksdb.WriteOptions;
  * Tests the write-ahead log check against files written by RocksDB. The appends vary in size, so that they start and
  * end throughout the 32 KiB blocks, span several blocks, or leave a few bytes at the end of a block.
  */
+@Tag("slow")
 class WriteAheadFileTest {
 
     private static final int BLOCK = 32 * 1024;

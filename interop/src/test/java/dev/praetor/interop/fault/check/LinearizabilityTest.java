@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the checker rejects invalid histories and accepts valid histories. */
+@Tag("slow")
 final class LinearizabilityTest {
 
     private static final long SEED = Seed.VALUE;

@@ -9,9 +9,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the authorizer with a naive model on random policies. Set the seed with {@code -Dpraetor.seed=N}. */
+@Tag("slow")
 class AuthorizerModelTest {
 
     private final long seed = Seed.VALUE;

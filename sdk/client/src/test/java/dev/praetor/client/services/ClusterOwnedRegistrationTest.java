@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a registration with two servers that act as one agent. */
+@Tag("slow")
 final class ClusterOwnedRegistrationTest {
 
     private static final String OWNED = "X-Praetor-Owner: cluster\r\n";
