@@ -74,9 +74,15 @@ public record MigrationPause(int megabytes) {
         try (SimpleClient client = new SimpleClient(server, TIMEOUT)) {
             String status = client.call(Requests.put(API + "/" + direction, "{\"MaxPause\": \"2m\"}"))
                     .body();
+            if (status.contains("deadline reached")) {
+                // A follower stops waiting for the leader after a minute, but the migration continues.
+                awaitCount(server, API, "\"Step\":\"\"", 1);
+                status = client.mustCall(Requests.get(API)).body();
+            }
             finished.set(true);
             Matcher pause = PAUSE.matcher(status);
-            if (!pause.find()) {
+            String phase = direction.equals("run") ? "active" : "standby";
+            if (!pause.find() || !status.contains("\"Phase\":\"" + phase + "\"")) {
                 throw new IOException("migrate " + direction + " failed: " + status);
             }
             String prefix = name() + ": " + direction;
