@@ -8,7 +8,7 @@ import java.util.Queue;
 import java.util.function.BooleanSupplier;
 
 /**
- * Stands in for the clock and the network. The state machine queues its timers and calls here instead of sleeping or
+ * Replaces the clock and the network. The state machine queues its timers and calls here instead of sleeping or
  * sending. Its owner takes the calls and advances the time, through {@link Migration}. Timers that are due together run
  * in the order of their creation, so a simulation is repeatable.
  */
