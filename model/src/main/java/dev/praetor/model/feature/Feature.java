@@ -50,6 +50,9 @@ public record Feature(String name) {
     /** Taking over a running Consul datacenter. */
     public static final Feature MIGRATION = new Feature("migration");
 
+    /** Replaying Consul's log during a takeover, and the additions to the migration record since 0.4.0. */
+    public static final Feature MIGRATION_LOG = new Feature("migration-log");
+
     /** Registrations that the cluster owns, and checks that servers run. */
     public static final Feature AGENTLESS = new Feature("agentless");
 

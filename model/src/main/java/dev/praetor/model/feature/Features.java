@@ -15,6 +15,7 @@ public final class Features {
             Feature.JOIN,
             Feature.MESH,
             Feature.MIGRATION,
+            Feature.MIGRATION_LOG,
             Feature.PEERING,
             Feature.SETTINGS,
             Feature.TTL,
