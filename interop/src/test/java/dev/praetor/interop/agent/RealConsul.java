@@ -2,6 +2,7 @@ package dev.praetor.interop.agent;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.praetor.model.migration.ConsulRelease;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 /**
  * The Consul binary, 1.10 or later, named by {@code CONSUL_BINARY}.
  *
- * @param minorRelease the minor version, or 21 if the binary reports none
+ * @param minorRelease the minor version, plus 100 for 2.x, or 21 if the binary reports none
  */
 public record RealConsul(String executable, int minorRelease) {
 
@@ -40,10 +41,26 @@ public record RealConsul(String executable, int minorRelease) {
             Process process = new ProcessBuilder(executable, "version").start();
             String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             Matcher release = RELEASE.matcher(text);
-            return release.find() ? Integer.parseInt(release.group(2)) : 21;
+            return release.find()
+                    ? 100 * (Integer.parseInt(release.group(1)) - 1) + Integer.parseInt(release.group(2))
+                    : 21;
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** Returns whether the release is newer than Praetor knows, which makes {@code migrate check} warn. */
+    public boolean isNewerThanKnown() {
+        return ConsulRelease.NEWEST.isBefore(new ConsulRelease(1 + minorRelease / 100, minorRelease % 100));
+    }
+
+    /** Before 1.17, DNS uses the default token, and the setting {@code acl.tokens.dns} is rejected. */
+    public boolean hasDnsToken() {
+        return minorRelease >= 17;
+    }
+
+    public boolean hasJwtProviders() {
+        return minorRelease >= 16;
     }
 
     /** The gRPC TLS port was added in 1.14; older versions reject the setting. */

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.praetor.interop.agent.Executable;
-import dev.praetor.interop.agent.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,11 +35,11 @@ final class ApplicationsTest {
                 probes.verify(stage);
                 eventually(() -> assertThat(lockHolders(client)).as(stage).isEqualTo(holders));
             };
-            ExternalProgram.run(directory, client.environment(), Executable.path(), "migrate", "check");
+            datacenter.assertReady(client);
 
             List<Machine> praetor = datacenter.startStandbys(3);
             Machine server = praetor.getFirst();
-            server.run("migrate", "check").assertSuccess();
+            datacenter.assertReady(server);
             verify.accept("standby");
 
             datacenter.migrate("run");

@@ -31,9 +31,9 @@ final class MigratingDatacenter implements AutoCloseable {
         acl {
           enabled = true
           default_policy = "deny"
-          tokens { agent = "%1$s", dns = "%1$s", replication = "%1$s" }
-            }
-            tls {
+          tokens { agent = "%1$s", replication = "%1$s" }
+        }
+        tls {
           defaults { ca_file = "consul-agent-ca.pem", verify_outgoing = true }
           internal_rpc { verify_server_hostname = true }
         }
@@ -47,6 +47,7 @@ final class MigratingDatacenter implements AutoCloseable {
         """.formatted(Machine.TOKEN);
 
     private final String consul = RealConsul.require().executable();
+    private final boolean hasDnsToken = RealConsul.require().hasDnsToken();
     private final Path directory;
     private final String name;
     private final String extraConfig;
@@ -85,7 +86,19 @@ final class MigratingDatacenter implements AutoCloseable {
         consulServers.forEach(this::awaitRegistered);
         eventually(() -> assertThat(consulServers.getFirst().get("/v1/operator/autopilot/health"))
                 .doesNotContain("\"Voter\":false"));
+        if (!hasDnsToken) {
+            allowAnonymousDns(consulServers.getFirst());
+        }
         return consulServers();
+    }
+
+    private void allowAnonymousDns(Machine server) {
+        server.put("/v1/acl/policy", """
+            {"Name": "dns-%s", "Rules": "node_prefix \\"\\" { policy = \\"read\\" } service_prefix \\"\\" { policy = \\"read\\" }"}
+            """.formatted(name));
+        server.put(
+                "/v1/acl/token/00000000-0000-0000-0000-000000000002",
+                "{\"Policies\": [{\"Name\": \"dns-" + name + "\"}]}");
     }
 
     /** Starts Praetor's servers, and waits until they have stored their phase and Consul lists them as peers. */
@@ -154,7 +167,8 @@ final class MigratingDatacenter implements AutoCloseable {
 
     private Machine machine(String executable, String node) {
         return new Machine(executable, name + "-" + node, directory)
-                .configure(COMMON + "datacenter = \"" + name + "\"");
+                .configure(COMMON + "datacenter = \"" + name + "\"")
+                .configure(hasDnsToken ? "acl { tokens { dns = \"" + Machine.TOKEN + "\" } }" : "");
     }
 
     private String certificate(String role) {
@@ -200,6 +214,19 @@ final class MigratingDatacenter implements AutoCloseable {
     /** Runs {@code migrate run} or {@code migrate back}, with a pause that suits an overloaded machine. */
     void migrate(String direction) {
         leaderOf(praetorServers).run("migrate", direction, "-max-pause=30s").assertSuccess();
+    }
+
+    /** Runs {@code migrate check} against an agent, asserts that it finds nothing to fix, and returns its output. */
+    String assertReady(Machine agent) {
+        ExternalProgram.Result check = ExternalProgram.runToExit(
+                Duration.ofMinutes(1), directory, agent.environment(), List.of(Executable.path(), "migrate", "check"));
+        boolean newer = RealConsul.require().isNewerThanKnown();
+        assertThat(check.status()).as(check.output()).isEqualTo(newer ? 1 : 0);
+        assertThat(check.output().lines().filter(line -> line.startsWith("warn")))
+                .as(check.output())
+                .hasSize(newer ? 1 : 0)
+                .allMatch(line -> line.contains(" version "));
+        return check.output();
     }
 
     /** Asserts that both the preflight and a forced takeover fail for a reason, and that Consul still leads. */

@@ -30,16 +30,18 @@ final class PreflightWithConsulTest {
             Machine standby = datacenter.startStandbys(1).getFirst();
             consul.put("/v1/session/create", "{}");
             eventually(() -> consul.call("POST", "/v1/peering/token", "{\"PeerName\": \"other\"}"));
-            consul.put("/v1/config", """
-                {"Kind": "jwt-provider", "Name": "idp", "JSONWebKeySet": {"Local": {"JWKS": "e30="}}}
-                """);
-            consul.put("/v1/config", """
-                {"Kind": "service-intentions", "Name": "api", "JWT": {"Providers": [{"Name": "idp"}]},
-                 "Sources": [{"Name": "web", "Action": "allow"}]}
-                """);
             registerGateway(consul, "{}");
-            assertThat(check(consul, 1))
-                    .contains("Sessions on dc1-consul1", "Intentions for api", "servers: other", "Dataplanes on pod");
+            assertThat(check(consul, 1)).contains("Sessions on dc1-consul1", "servers: other", "Dataplanes on pod");
+            if (RealConsul.require().hasJwtProviders()) {
+                consul.put("/v1/config", """
+                    {"Kind": "jwt-provider", "Name": "idp", "JSONWebKeySet": {"Local": {"JWKS": "e30="}}}
+                    """);
+                consul.put("/v1/config", """
+                    {"Kind": "service-intentions", "Name": "api", "JWT": {"Providers": [{"Name": "idp"}]},
+                     "Sources": [{"Name": "web", "Action": "allow"}]}
+                    """);
+                assertThat(check(consul, 1)).contains("Intentions for api");
+            }
 
             registerGateway(consul, "{\"consul-wan-federation\": \"1\"}");
             eventually(() -> assertThat(check(consul, 2)).contains("fail  federation"));
@@ -96,7 +98,7 @@ final class PreflightWithConsulTest {
             List<Machine> clients = List.of(datacenter.startPraetorClient(plain));
             Machine standby = datacenter.startStandbys(1).getFirst();
             assertThat(standby.get("/v1/agent/members")).doesNotContain("use_tls");
-            check(clients.getFirst(), 0);
+            datacenter.assertReady(clients.getFirst());
             try (KeyWriters writers = new KeyWriters(clients)) {
                 for (String direction : List.of("run", "back")) {
                     datacenter.migrate(direction);
@@ -113,7 +115,7 @@ final class PreflightWithConsulTest {
                 "dc1",
                 "connect { enabled = false } peering { enabled = false } auto_encrypt { allow_tls = false }")) {
             List<Machine> consul = datacenter.startConsul(5);
-            assertThat(check(consul.getFirst(), 0)).contains("no CA");
+            assertThat(datacenter.assertReady(consul.getFirst())).contains("no CA");
             Machine standby = datacenter.startStandbys(5).getFirst();
             try (KeyWriters writers = new KeyWriters(consul)) {
                 datacenter.migrate("run");
@@ -141,7 +143,7 @@ final class PreflightWithConsulTest {
                             """.formatted(applications.startDevVault(), Machine.TOKEN))) {
             datacenter.startConsul(1);
             Machine client = datacenter.startClient();
-            assertThat(check(client, 0)).contains("CA provider vault");
+            assertThat(datacenter.assertReady(client)).contains("CA provider vault");
             applications.startApi(client);
             applications.startCaller(client, "before");
             Machine standby = datacenter.startStandbys(1).getFirst();

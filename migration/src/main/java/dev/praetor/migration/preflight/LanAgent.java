@@ -4,7 +4,9 @@ import dev.praetor.base.Version;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.RaftClusters;
+import dev.praetor.model.migration.ConsulRelease;
 import java.util.Map;
+import java.util.Optional;
 
 /** A member of the LAN pool or a federated server, as gossip or the HTTP API describes it. */
 public record LanAgent(String name, Map<String, String> tags, MemberStatus status) {
@@ -39,6 +41,10 @@ public record LanAgent(String name, Map<String, String> tags, MemberStatus statu
     String version() {
         String version = tag("build").split(":", -1)[0];
         return version.isEmpty() ? "unknown" : version;
+    }
+
+    Optional<ConsulRelease> release() {
+        return ConsulRelease.parse(tag("build"));
     }
 
     boolean isEnterprise() {

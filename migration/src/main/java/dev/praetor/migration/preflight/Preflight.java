@@ -9,11 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The checks that prevent a takeover. Each allows only what the tests against a real Consul cover. */
 public final class Preflight {
-    private static final String TESTED_VERSION = "1.21.4";
     private static final Set<Integer> TESTED_SIZES = Set.of(1, 3, 5);
     private static final Set<String> TESTED_CA_PROVIDERS = Set.of("consul", "vault");
 
@@ -24,30 +22,12 @@ public final class Preflight {
     /** Checks the releases in this datacenter and on the servers that are federated with it. */
     public static Finding version(List<LanAgent> agents, List<LanAgent> wanPool) {
         Set<String> localIds = agents.stream().map(LanAgent::id).collect(Collectors.toSet());
-        List<LanAgent> consul = Stream.concat(
-                        agents.stream(), wanPool.stream().filter(server -> !localIds.contains(server.id())))
-                .filter(LanAgent::runsConsul)
-                .toList();
-        List<String> enterprise = consul.stream()
-                .filter(LanAgent::isEnterprise)
-                .map(LanAgent::name)
-                .toList();
-        if (!enterprise.isEmpty()) {
-            return Finding.fail(
-                    "version",
-                    "Consul Enterprise runs on " + Names.join(enterprise),
-                    "Move to Consul's community edition first");
-        }
-        List<String> untested = consul.stream()
-                .filter(agent -> !agent.version().equals(TESTED_VERSION))
-                .map(agent -> agent.name() + " (" + agent.version() + ")")
-                .toList();
-        return untested.isEmpty()
-                ? Finding.ok("version", "All Consul agents run " + TESTED_VERSION)
-                : Finding.fail(
-                        "version",
-                        "A takeover is untested with the release on " + Names.join(untested),
-                        "Run Consul " + TESTED_VERSION + " there (or Praetor, on a client agent), or " + USE_SNAPSHOT);
+        return new Releases(
+                        agents.stream().filter(LanAgent::runsConsul).toList(),
+                        wanPool.stream()
+                                .filter(server -> server.runsConsul() && !localIds.contains(server.id()))
+                                .toList())
+                .check();
     }
 
     /** Checks that Consul's servers are alive, are exactly the voters among {@code peers}, and have a leader. */

@@ -47,9 +47,13 @@ final class PreflightTest {
     @ParameterizedTest
     @CsvSource({
         "consul, 1.21.4+ent:abc, Enterprise",
-        "consul, 1.21.40:abc, (1.21.40)",
-        "consul, 1.21.4rc1:abc, (1.21.4rc1)",
-        "node, 1.20.6:abc, (1.20.6)",
+        "node, 1.21.4+ent.fips1402:abc, Enterprise",
+        "consul, 1.14.11:abc, 1.15 or later on the servers n (1.14.11)",
+        "consul, 1.2.15:abc, servers n (1.2.15)",
+        "consul, '', servers n (unknown)",
+        "consul, 1.20.6:abc, 'different minor releases: c1 (1.21.4), n (1.20.6)'",
+        "consul, 2.21.4:abc, different minor releases",
+        "node, 1.9.17:abc, 1.10 or later on the client agents n (1.9.17)",
         "node, '', (unknown)"
     })
     void rejectsAnUntestedReleaseUntilItLeaves(String role, String build, String reason) {
@@ -59,11 +63,37 @@ final class PreflightTest {
                 .isEqualTo("ok");
     }
 
-    @Test
-    void rejectsAnUntestedReleaseInAFederatedDatacenter() {
-        LanAgent remote = agent("s1.dc2", "consul", "1.15.4:abc", MemberStatus.ALIVE);
+    @ParameterizedTest
+    @CsvSource({
+        "1.15.0:a, 1.15.10:b, 1.10.0:c, ok, 'in use: 1.10, 1.15'",
+        "1.21.4:a, 1.21.0rc1:b, 1.21.4:c, ok, in use: 1.21",
+        "1.22.7:a, 1.22.0:b, 1.14.2:c, ok, 'in use: 1.14, 1.22'",
+        "1.22.7:a, 1.22.0:b, 1.23.0:c, warn, on n (1.23.0)",
+        "1.23.0dev:a, 1.23.0dev:b, 1.22.0:c, warn, 'c1 (1.23.0dev), c2 (1.23.0dev)'",
+        "2.0.1:a, 2.0.4:b, 1.10.0:c, warn, 'c1 (2.0.1), c2 (2.0.4)'"
+    })
+    void acceptsServersOnOneMinorRelease(String first, String second, String client, String level, String message) {
+        Finding finding = Preflight.version(
+                List.of(
+                        agent("c1", "consul", first, MemberStatus.ALIVE),
+                        agent("c2", "consul", second, MemberStatus.ALIVE),
+                        agent("n", "node", client, MemberStatus.ALIVE),
+                        STANDBY),
+                List.of());
 
-        assertFails(Preflight.version(List.of(LEADER), List.of(LEADER, remote)), "s1.dc2 (1.15.4)");
+        assertThat(finding.level()).isEqualTo(level);
+        assertThat(finding.message()).endsWith(message);
+    }
+
+    @Test
+    void acceptsAnySupportedReleaseInAFederatedDatacenter() {
+        LanAgent supported = agent("s1.dc2", "consul", "1.15.4:abc", MemberStatus.ALIVE);
+        LanAgent old = agent("s1.dc3", "consul", "1.14.4:abc", MemberStatus.ALIVE);
+
+        assertThat(Preflight.version(List.of(LEADER), List.of(LEADER, supported))
+                        .level())
+                .isEqualTo("ok");
+        assertFails(Preflight.version(List.of(LEADER), List.of(LEADER, old)), "s1.dc3 (1.14.4)");
     }
 
     @Test
