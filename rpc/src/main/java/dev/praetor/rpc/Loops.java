@@ -69,13 +69,19 @@ public final class Loops implements AutoCloseable {
 
     /** Returns the loop of the current thread, or null on any other thread. */
     public @Nullable EventLoop current() {
+        int number = currentNumber();
+        return number < 0 ? null : all[number];
+    }
+
+    /** Returns the number for which {@link #of} returns the current thread's loop, or -1 on any other thread. */
+    public int currentNumber() {
         Thread thread = Thread.currentThread();
-        for (EventLoop each : all) {
-            if (each.inEventLoop(thread)) {
-                return each;
+        for (int number = 0; number < all.length; number++) {
+            if (all[number].inEventLoop(thread)) {
+                return number;
             }
         }
-        return null;
+        return -1;
     }
 
     /** Returns a loop, always the same one for the same number. */

@@ -17,11 +17,15 @@ import java.util.concurrent.ConcurrentMap;
 /**
  * Makes RPCs over pooled connections: one multiplexed connection per server, dialed on first use and after a failure,
  * with one stream per call in flight (wire-rpc.md section 2). A call made on an event loop stays on that loop and uses
- * its connection; calls from other threads share one connection. Thread-safe and non-blocking.
+ * its connection, except that the loops of a large machine share connections. Calls from other threads share one
+ * connection. Thread-safe and non-blocking.
  */
 public final class ConnectionPool implements CallClient {
 
     private static final int MAX_REPLY_SIZE = 1 << 30;
+
+    /** By default, a server accepts 100 connections from one address, however many cores that machine has. */
+    private static final int MAX_LOOPS = 16;
 
     static final String SHUT_DOWN = "rpc pool is shut down";
 
@@ -52,13 +56,13 @@ public final class ConnectionPool implements CallClient {
             return InsecureCall.start(dialer, server, method, body, timeout);
         }
         PendingCall call = new PendingCall(server, method, body, timeout, client, System.nanoTime());
-        EventLoop currentLoop = loops.current();
-        if (currentLoop != null) {
-            submit(call, currentLoop);
-            return call.reply;
-        }
-        submit(call, loops.of(server.hashCode()));
+        submit(call, loopFor(server));
         return call.reply;
+    }
+
+    private EventLoop loopFor(ServerAddress server) {
+        int current = loops.currentNumber();
+        return loops.of(Math.floorMod(current < 0 ? server.hashCode() : current, MAX_LOOPS));
     }
 
     private void submit(PendingCall call, EventLoop loop) {
@@ -79,8 +83,7 @@ public final class ConnectionPool implements CallClient {
 
     /** Resubmits a call to its server's current peer. Runs on the event loop of the previous peer. */
     void resubmit(PendingCall call) {
-        EventLoop currentLoop = loops.current();
-        submit(call, currentLoop == null ? loops.of(call.server.hashCode()) : currentLoop);
+        submit(call, loopFor(call.server));
     }
 
     void forget(ServerAddress server, EventLoop loop, Peer peer) {

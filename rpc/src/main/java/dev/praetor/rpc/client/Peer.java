@@ -24,6 +24,9 @@ final class Peer implements DialListener {
     /** The limit on calls waiting for a connection or a stream. */
     private static final int MAX_WAITING = 16_384;
 
+    /** A full connection is replaced only while there are fewer than this many, including those that are draining. */
+    private static final int MAX_CONNECTIONS = 3;
+
     private final ConnectionPool pool;
     private final ServerAddress server;
     private final EventLoop loop;
@@ -82,7 +85,16 @@ final class Peer implements DialListener {
             return;
         }
         waiting.add(call);
+        replaceIfFull();
         connect();
+    }
+
+    /** Blocking queries keep their streams for minutes, so writes must not wait for them. */
+    private void replaceIfFull() {
+        PooledConnection connection = current;
+        if (connection != null && !waiting.isEmpty() && connection.isFull() && connections.size() < MAX_CONNECTIONS) {
+            connection.drain();
+        }
     }
 
     private void connect() {
@@ -130,6 +142,7 @@ final class Peer implements DialListener {
             while (!waiting.isEmpty() && connection.isUsable()) {
                 PendingCall call = waiting.getFirst();
                 if (call.deadlineIndex >= 0 && !connection.start(call)) {
+                    replaceIfFull();
                     return;
                 }
                 waiting.removeFirst();
@@ -178,6 +191,7 @@ final class Peer implements DialListener {
     void ended(PooledConnection connection) {
         connections.remove(connection);
         retire(connection);
+        replaceIfFull();
         closeWhenUnused();
     }
 

@@ -17,6 +17,7 @@ final class PooledConnection implements SessionListener {
     private final Peer peer;
     private final YamuxHandler handler = new YamuxHandler(true, YamuxSettings.DEFAULT, this);
     private final Deque<CallStream> idle = new ArrayDeque<>();
+    private boolean draining;
     private int active;
     private long sequence;
     private long lastUsed = System.nanoTime();
@@ -28,7 +29,11 @@ final class PooledConnection implements SessionListener {
 
     /** Returns whether the connection accepts new calls. */
     boolean isUsable() {
-        return handler.session().isUsable();
+        return !draining && handler.session().isUsable();
+    }
+
+    boolean isFull() {
+        return handler.session().isFull();
     }
 
     int active() {
@@ -106,6 +111,12 @@ final class PooledConnection implements SessionListener {
 
     @Override
     public void goingAway() {
+        drain();
+    }
+
+    /** Accepts no more calls, and closes the connection after the last one. */
+    void drain() {
+        draining = true;
         peer.retire(this);
         closeWhenUnused();
     }

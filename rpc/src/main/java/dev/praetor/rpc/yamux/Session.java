@@ -89,7 +89,12 @@ public final class Session {
      * limit is reached.
      */
     public boolean mayOpen() {
-        return isUsable() && unacknowledged < settings.backlog() && streams.size() < settings.maxStreams();
+        return isUsable() && unacknowledged < settings.backlog() && !isFull();
+    }
+
+    /** Returns whether the session has reached its limit on streams, which includes half-closed ones. */
+    public boolean isFull() {
+        return streams.size() >= settings.maxStreams();
     }
 
     /** Returns whether streams can be opened now or once earlier ones are acknowledged. */

@@ -1,5 +1,6 @@
 package dev.praetor.rpc.client;
 
+import dev.praetor.rpc.yamux.YamuxSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -100,6 +101,34 @@ class ConnectionPoolTest {
         }
         assertThat(connections).hasValue(1);
         assertThat(pool.size()).isOne();
+    }
+
+    @Test
+    void callsDoNotWaitBehindAConnectionFullOfBlockingQueries() throws Exception {
+        int streams = YamuxSettings.DEFAULT.maxStreams();
+        for (int index = 0; index < streams; index++) {
+            pool.call(server, "Test.Wait", BODY, Duration.ofMinutes(10));
+        }
+        await().until(() -> calls.waiting.size() == streams);
+
+        assertThat(Calls.get(pool.call(server, "Test.Echo", BODY, LONG))).isEqualTo(BODY);
+        assertThat(connections).hasValue(2);
+        assertThat(calls.cancelled).hasValue(0);
+    }
+
+    @Test
+    void theLoopsOfALargeMachineShareConnections() throws Exception {
+        try (Loops many = Loops.create(20);
+                ConnectionPool shared =
+                        new ConnectionPool(new Dialer(many, TransportSecurity.PLAIN), PoolSettings.SERVER)) {
+            for (int number = 0; number < 20; number++) {
+                Reply<byte[]> reply = many.of(number)
+                        .submit(() -> shared.call(server, "Test.Echo", BODY, LONG))
+                        .get();
+                assertThat(Calls.get(reply)).isEqualTo(BODY);
+            }
+            assertThat(connections).hasValue(16);
+        }
     }
 
     @Test
