@@ -72,7 +72,7 @@ final class MigrationModule {
                 standby.links(),
                 agent.host.fatal(),
                 extensions.migrating(standby, coordinator, List.of(standby, coordinator)));
-        // Consul serves peering only over gRPC, which this server's own port pipes to its leader.
+        // Consul serves peering only over gRPC, which this server's own port relays.
         ServerAddress self = Objects.requireNonNull(gossip.servers().server(agent.nodeId));
         router = new ConsulPeering(
                 node.router(), standby::relays, network.dialer(), () -> self, standby.times(), agent.timers);
@@ -106,8 +106,8 @@ final class MigrationModule {
         return () -> standby.relays() ? consulRoots : stored.get();
     }
 
-    /** Wraps the handler for gRPC on the server port. */
-    ChannelTakeover serverPort(ChannelTakeover local) {
+    /** Wraps the gRPC methods of the server port. */
+    Methods serverPort(Methods local) {
         return standby.connections().serverPort(local, network.dialer());
     }
 

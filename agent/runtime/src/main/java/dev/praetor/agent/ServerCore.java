@@ -231,12 +231,12 @@ record ServerCore(
                                 ? new RelayedStreams(
                                         method, config.node().datacenter(), node.datacenters()::servers, port.dialer())
                                 : method));
-        GrpcPort grpc = new GrpcPort(methods, GrpcLimits.DEFAULT, GrpcTelemetry.ofServerPort(metrics));
+        GrpcPort grpc = new GrpcPort(
+                migration == null ? methods : migration.serverPort(methods),
+                GrpcLimits.DEFAULT,
+                GrpcTelemetry.ofServerPort(metrics));
         try {
-            port.open(
-                    new LimitedCalls(node.calls(), limiter),
-                    node.snapshotHandler(),
-                    migration == null ? grpc : migration.serverPort(grpc));
+            port.open(new LimitedCalls(node.calls(), limiter), node.snapshotHandler(), grpc);
         } catch (IOException e) {
             close();
             throw new UncheckedIOException("Failed to start RPC layer: " + e.getMessage(), e);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC methods served on a port. Immutable. */
@@ -14,10 +15,14 @@ public final class Methods {
     /** The request size limit of methods that set none. It is enough for requests that hold only names and tokens. */
     public static final int DEFAULT_MAX_REQUEST_BYTES = 32 * 1024;
 
+    /** The request size limit of unknown methods that are intercepted. It is the limit of Consul's server port. */
+    static final int MAX_UNKNOWN_REQUEST_BYTES = 4 << 20;
+
     private final Map<String, Entry> methods;
     private final Set<String> services;
     private final Map<String, Status> disabled;
     private final @Nullable Status rejection;
+    private final @Nullable BiFunction<String, Method, Method> interceptor;
 
     /** A method that is served. */
     public sealed interface Entry {
@@ -42,6 +47,24 @@ public final class Methods {
         this.methods = Map.copyOf(builder.methods);
         this.services = Set.copyOf(builder.services);
         this.disabled = Map.copyOf(builder.disabled);
+        this.interceptor = null;
+    }
+
+    private Methods(Methods base, BiFunction<String, Method, Method> interceptor) {
+        this.rejection = base.rejection;
+        this.methods = base.methods;
+        this.services = base.services;
+        this.disabled = base.disabled;
+        this.interceptor = interceptor;
+    }
+
+    /**
+     * Returns methods whose single-request calls go to an interceptor, including calls of unknown methods.
+     *
+     * @param replacement gets the method's full name and its handler, which for an unknown method reports the error
+     */
+    public Methods intercept(BiFunction<String, Method, Method> replacement) {
+        return new Methods(this, replacement);
     }
 
     /** Adds methods by their full names, {@code package.Service/Method}. Not thread-safe. */
@@ -100,7 +123,18 @@ public final class Methods {
      * @param path {@code /package.Service/Method}
      */
     public @Nullable Entry find(String path) {
-        return path.startsWith("/") ? methods.get(path.substring(1)) : null;
+        if (!path.startsWith("/")) {
+            return null;
+        }
+        String name = path.substring(1);
+        Entry entry = methods.get(name);
+        if (interceptor == null || entry instanceof BidiStream) {
+            return entry;
+        }
+        SingleRequest local = entry instanceof SingleRequest known
+                ? known
+                : new SingleRequest((_, responder) -> responder.end(notFound(path)), MAX_UNKNOWN_REQUEST_BYTES);
+        return new SingleRequest(interceptor.apply(name, local.handler()), local.maxRequestBytes());
     }
 
     /** Returns Consul's error for a path that is not served. */

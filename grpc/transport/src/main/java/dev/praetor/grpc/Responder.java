@@ -27,7 +27,7 @@ public interface Responder {
     void onDrained(Runnable listener);
 
     /**
-     * Sets the listener to run on the event loop when the call ends for any reason, or immediately if it already has.
+     * Adds a listener to run on the event loop when the call ends for any reason, or immediately if it already has.
      */
     void onClosed(Runnable listener);
 

@@ -12,17 +12,21 @@ public record Status(Code code, String message) {
     /** The status codes in use. wire-grpc.md section 3.3 describes how a client agent reacts to each. */
     public enum Code {
         OK(0),
+        CANCELLED(1),
         UNKNOWN(2),
         INVALID_ARGUMENT(3),
         DEADLINE_EXCEEDED(4),
         NOT_FOUND(5),
+        ALREADY_EXISTS(6),
         PERMISSION_DENIED(7),
         RESOURCE_EXHAUSTED(8),
         FAILED_PRECONDITION(9),
         ABORTED(10),
+        OUT_OF_RANGE(11),
         UNIMPLEMENTED(12),
         INTERNAL(13),
         UNAVAILABLE(14),
+        DATA_LOSS(15),
         UNAUTHENTICATED(16);
 
         private final int number;

@@ -88,7 +88,8 @@ final class DependencyRulesTest {
             .whereLayer("server")
             .mayOnlyAccessLayers("check", "consensus", "gossip", "rpc", "protocol", "state", "model", "base")
             .whereLayer("migration")
-            .mayOnlyAccessLayers("server", "consensus", "gossip", "rpc", "protocol", "state", "model", "base")
+            .mayOnlyAccessLayers(
+                    "server", "transport", "consensus", "gossip", "rpc", "protocol", "state", "model", "base")
             .whereLayer("transport")
             .mayOnlyAccessLayers("rpc", "protocol", "model", "base")
             .whereLayer("check")

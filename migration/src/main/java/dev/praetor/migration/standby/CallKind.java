@@ -5,6 +5,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.StatusMethods;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether a request is held, and whether it may be repeated. */
@@ -28,6 +29,16 @@ enum CallKind {
             return WRITE;
         }
         return options.allowStale() && !options.requireConsistent() ? STALE_READ : READ;
+    }
+
+    /**
+     * Classifies a gRPC call. Every server serves subscriptions from its own state. Other calls wait during a hold,
+     * because a fenced server would forward them back here. The relay never repeats a call, so none counts as a write.
+     */
+    static CallKind ofGrpc(String method, Map<String, String> metadata) {
+        boolean stale =
+                "true".equals(metadata.get("allow-stale")) && !"true".equals(metadata.get("require-consistent"));
+        return stale || method.endsWith("/Subscribe") || method.endsWith("/WatchRoots") ? STALE_READ : READ;
     }
 
     /** Returns whether a method concerns Praetor's own cluster, and so is neither relayed nor held. */

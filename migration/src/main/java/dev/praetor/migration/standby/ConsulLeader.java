@@ -9,26 +9,36 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.LanServers;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds Consul's leader. Only a server that names itself counts: a follower may still take Praetor for its leader, and
  * would send a relayed request back. Thread-safe.
+ *
+ * <p>Stale reads are spread over all servers that respond, preferring those that follow the leader. Each client stays
+ * with one server, because servers lag by different amounts, and taking turns would make its index go backward.
  */
 final class ConsulLeader {
     private static final Duration CONFIRM_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SEARCH_INTERVAL = Duration.ofMillis(50);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    private final String nodeName;
     private final LanServers servers;
     private final PeerClient client;
     private final Clock clock;
@@ -39,9 +49,9 @@ final class ConsulLeader {
     @GuardedBy("this")
     private @Nullable ServerAddress leader;
 
-    /** Serves stale reads: the last leader or, after that has failed, any server that responds. */
+    /** The servers that respond, each with the last leader that it has named, or an empty string. */
     @GuardedBy("this")
-    private @Nullable ServerAddress reachable;
+    private final Map<ServerAddress, String> reachable = new HashMap<>();
 
     @GuardedBy("this")
     private long polledNanos;
@@ -49,18 +59,30 @@ final class ConsulLeader {
     @GuardedBy("this")
     private int generation;
 
-    ConsulLeader(LanServers servers, CallClient client, Clock clock) {
+    ConsulLeader(String nodeName, LanServers servers, CallClient client, Clock clock) {
+        this.nodeName = nodeName;
         this.servers = servers;
         this.client = new PeerClient(client);
         this.clock = clock;
         polledNanos = clock.nanoTime() - CONFIRM_INTERVAL.toNanos();
     }
 
-    /** @throws TryAgainException if no suitable server is known yet */
+    /** Returns the server for a request of this server's own agent. */
     ServerAddress serverFor(CallKind kind) {
+        return serverFor(kind, null);
+    }
+
+    /**
+     * @param origin null for this server's own agent
+     * @throws TryAgainException if no suitable server is known yet
+     */
+    ServerAddress serverFor(CallKind kind, @Nullable CallOrigin origin) {
         poll();
+        int caller = origin == null
+                ? nodeName.hashCode()
+                : Objects.hashCode(origin.address().getAddress());
         synchronized (this) {
-            ServerAddress server = kind == CallKind.STALE_READ ? reachable : leader;
+            ServerAddress server = kind == CallKind.STALE_READ ? staleServer(caller) : leader;
             if (server == null) {
                 throw new TryAgainException(
                         ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": this standby has found no Consul leader");
@@ -69,9 +91,29 @@ final class ConsulLeader {
         }
     }
 
+    /** Uses rendezvous hashing, so that losing a server moves only its own callers. */
+    @GuardedBy("this")
+    private @Nullable ServerAddress staleServer(int caller) {
+        String current = leader == null ? null : leader.hostAndPort();
+        // A server that has never had a leader rejects even stale reads.
+        return reachable.entrySet().stream()
+                .max(Comparator.<Map.Entry<ServerAddress, String>, Boolean>comparing(
+                                server -> server.getValue().equals(current))
+                        .thenComparing(server -> !server.getValue().isEmpty())
+                        .thenComparingLong(server -> score(caller, server.getKey())))
+                .map(Map.Entry::getKey)
+                .orElse(null);
+    }
+
+    private static long score(int caller, ServerAddress server) {
+        return new SplittableRandom(
+                        ((long) caller << Integer.SIZE) + server.nodeName().hashCode())
+                .nextLong();
+    }
+
     synchronized void failed(ServerAddress server) {
         leader = server.equals(leader) ? null : leader;
-        reachable = server.equals(reachable) ? null : reachable;
+        reachable.remove(server);
     }
 
     /** Forgets the leader and the polls in flight, because it may have been fenced since. */
@@ -92,9 +134,8 @@ final class ConsulLeader {
             servers.alive().stream()
                     .filter(server -> !PraetorTag.isSet(server.member()))
                     .forEach(server -> targets.add(server.rpcAddress()));
-            if (reachable != null && !targets.contains(reachable)) {
-                failed(reachable);
-            }
+            reachable.keySet().retainAll(targets);
+            leader = targets.contains(leader) ? leader : null;
             targets.removeAll(polling);
             polling.addAll(targets);
         }
@@ -108,13 +149,16 @@ final class ConsulLeader {
         polling.remove(server);
         if (!(outcome instanceof Outcome.Success<String>(String named))) {
             failed(server);
-        } else if (polledIn == generation && named.equals(server.hostAndPort())) {
+            return;
+        }
+        if (polledIn == generation && named.equals(server.hostAndPort())) {
             leader = server;
-            reachable = server;
         } else if (server.equals(leader)) {
             leader = null;
-        } else if (reachable == null) {
-            reachable = server;
+        }
+        // During an election, every server keeps its callers. A server that alone has lost the leader is cut off.
+        if (!named.isEmpty() || leader != null || !reachable.containsKey(server)) {
+            reachable.put(server, named);
         }
     }
 }

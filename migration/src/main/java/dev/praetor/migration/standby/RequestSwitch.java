@@ -32,6 +32,11 @@ import org.jspecify.annotations.Nullable;
 final class RequestSwitch {
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
+    /** Reads retry less often as their number grows, so that a fleet's queries cannot keep a core busy. */
+    private static final Duration RETRY_DELAY_PER_CALL = Duration.ofNanos(100_000);
+
+    private static final Duration MAX_RETRY_DELAY = Duration.ofSeconds(2);
+
     private final Clock clock;
     private final Timers timers;
     private final Executor executor;
@@ -156,7 +161,7 @@ final class RequestSwitch {
                     call.retryUntil = clock.nanoTime() + times.hold().toNanos();
                 }
                 if (call.retryUntil - clock.nanoTime() > 0) {
-                    call.timer = timers.schedule(RETRY_DELAY, () -> executor.execute(() -> start(call)));
+                    call.timer = timers.schedule(retryDelay(call), () -> executor.execute(() -> start(call)));
                     return;
                 }
                 result = new Outcome.Failure<>(RpcException.from(again));
@@ -164,6 +169,12 @@ final class RequestSwitch {
             remove(call);
         }
         call.result.complete(result);
+    }
+
+    @GuardedBy("this")
+    private Duration retryDelay(Call<?> call) {
+        long nanos = call.kind == CallKind.WRITE ? 0 : RETRY_DELAY_PER_CALL.toNanos() * calls.size();
+        return Duration.ofNanos(Math.clamp(nanos, RETRY_DELAY.toNanos(), MAX_RETRY_DELAY.toNanos()));
     }
 
     private void expire(Call<?> call) {

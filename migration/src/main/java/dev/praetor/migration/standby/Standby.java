@@ -26,7 +26,6 @@ import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.settings.ServerSettings;
-import dev.praetor.server.snapshot.SnapshotClient;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.migration.MigrationStateModule;
 import java.util.Objects;
@@ -84,7 +83,7 @@ public final class Standby implements Relay {
                 settings.watches().queryTimes());
         requests = new RequestSwitch(
                 tools.clock(), tools.timers(), tools.blocking(), times, HeapShare.RELAYED_CALLS.bytes());
-        leader = new ConsulLeader(servers, links.calls(), tools.clock());
+        leader = new ConsulLeader(settings.nodeName(), servers, links.calls(), tools.clock());
         calls = new ConsulCalls(links.calls(), leader, times);
         consul = new ConsulServers(datacenter, pools.lan(), links);
         connections = new SwitchedConnections(requests, leader);
@@ -155,9 +154,7 @@ public final class Standby implements Relay {
     @Override
     public SnapshotService snapshots(SnapshotService local) {
         return new SwitchedSnapshots(
-                local,
-                new SnapshotClient(() -> leader.serverFor(CallKind.WRITE), links.snapshots(), tools.blocking()),
-                requests);
+                local, new RelayedSnapshots(leader, links.snapshots(), tools.blocking(), tools.timers()), requests);
     }
 
     @Override

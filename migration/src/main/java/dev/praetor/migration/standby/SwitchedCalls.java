@@ -32,7 +32,7 @@ record SwitchedCalls(CallHandler local, ConsulCalls consul, RequestSwitch reques
         CallKind kind = CallKind.of(method, options);
         return requests.call(kind, (long) CALL_BYTES + name.length() + body.length, (relayed, delayed) -> {
             byte[] sent = delayed && RequestBodies.blocks(options) ? RequestBodies.withoutWait(body) : body;
-            return relayed ? consul.call(name, sent, kind, options) : local.call(name, sent, origin);
+            return relayed ? consul.call(name, sent, kind, options, origin) : local.call(name, sent, origin);
         });
     }
 }

@@ -24,7 +24,7 @@ record SwitchedRouter(Router local, ConsulCalls consul, RequestSwitch requests) 
             if (!relayed) {
                 return local.call(method, sent, caller);
             }
-            return consul.call(method.name(), CallBodies.encode(sent, method.requestCodec()), kind, options)
+            return consul.call(method.name(), CallBodies.encode(sent, method.requestCodec()), kind, options, null)
                     .map(body -> Responses.unshared(CallBodies.decode(body, method.replyCodec())));
         });
     }

@@ -6,7 +6,7 @@ import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import java.io.InputStream;
 
-/** Streams snapshots to and from Consul's leader, or uses the local service. A transfer is never restarted. */
+/** Streams snapshots to and from Consul, or uses the local service. A transfer is never restarted. */
 record SwitchedSnapshots(SnapshotService local, SnapshotService consul, RequestSwitch requests)
         implements SnapshotService {
     @Override

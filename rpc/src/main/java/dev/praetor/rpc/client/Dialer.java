@@ -75,7 +75,7 @@ public final class Dialer {
         return new Dialer(loops, security, source, timeout, routes);
     }
 
-    Loops loops() {
+    public Loops loops() {
         return loops;
     }
 

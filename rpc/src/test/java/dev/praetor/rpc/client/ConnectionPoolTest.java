@@ -1,6 +1,5 @@
 package dev.praetor.rpc.client;
 
-import dev.praetor.rpc.yamux.YamuxSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,6 +16,7 @@ import dev.praetor.rpc.port.ServerPort;
 import dev.praetor.rpc.support.Calls;
 import dev.praetor.rpc.support.FakeCalls;
 import dev.praetor.rpc.support.Peer;
+import dev.praetor.rpc.yamux.YamuxSettings;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;

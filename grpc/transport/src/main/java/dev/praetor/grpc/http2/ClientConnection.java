@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class ClientConnection {
 
     /** The keepalive ping interval while calls are open, and the ping timeout (wire-grpc.md section 3.2). */
-    private static final Duration PING_INTERVAL = Duration.ofSeconds(30);
+    static final Duration PING_INTERVAL = Duration.ofSeconds(30);
 
-    private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
 
     /** The maximum message size in bytes. */
     private static final int MAX_MESSAGE_BYTES = 8 << 20;

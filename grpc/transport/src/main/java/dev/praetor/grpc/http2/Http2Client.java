@@ -5,6 +5,8 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
+import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
@@ -13,21 +15,26 @@ import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client side of an HTTP/2 connection. {@link ClientConnection} runs gRPC calls on it, and {@link BlockingClient}
- * runs health checks. Confined to the connection's event loop.
+ * The client side of an HTTP/2 connection. {@link ClientConnection} runs gRPC calls on it, {@link BlockingClient}
+ * runs health checks, and {@link RelayPool} relays calls. Confined to the connection's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection and its streams.
 final class Http2Client extends Http2EventAdapter {
 
     /** The maximum size of a response's headers, and of its trailers. */
     private static final int MAX_HEADER_BYTES = 64 * 1024;
+
+    /** A connection with this many unsent bytes has a server that is not reading, and opens no more streams. */
+    private static final int MAX_UNSENT_BYTES = 1 << 20;
 
     private final Http2ConnectionHandler handler;
     private final ChannelHandlerContext context;
@@ -36,6 +43,9 @@ final class Http2Client extends Http2EventAdapter {
 
     /** Negative once the IDs are exhausted. */
     private int nextStreamId = 1;
+
+    /** Set only for a {@linkplain #shared shared} connection. */
+    private @Nullable Consumer<Http2Client> onReady;
 
     private boolean ready;
     private boolean pingAcknowledged;
@@ -65,10 +75,30 @@ final class Http2Client extends Http2EventAdapter {
 
     /** @param validateHeaders false to accept headers that HTTP/2 forbids but Go's HTTP client tolerates */
     static Http2Client over(Channel channel, boolean validateHeaders) {
-        Http2ConnectionHandler handler = new Http2ConnectionHandlerBuilder()
-                .server(false)
-                .validateHeaders(validateHeaders)
-                .frameListener(new Http2FrameAdapter())
+        return over(channel, new Http2ConnectionHandlerBuilder().server(false).validateHeaders(validateHeaders));
+    }
+
+    /**
+     * Starts HTTP/2 for streams whose readers have different speeds. Each listener must {@link #acknowledge} its data,
+     * and one that does not holds up only its own stream.
+     *
+     * @param onReady runs once, when the server's settings have arrived
+     */
+    static Http2Client shared(Channel channel, Consumer<Http2Client> onReady) {
+        Http2Connection connection = new DefaultHttp2Connection(false);
+        connection
+                .local()
+                .flowController(new DefaultHttp2LocalFlowController(
+                        connection,
+                        DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO,
+                        /* autoRefillConnectionWindow= */ true));
+        Http2Client client = over(channel, new Http2ConnectionHandlerBuilder().connection(connection));
+        client.onReady = onReady;
+        return client;
+    }
+
+    private static Http2Client over(Channel channel, Http2ConnectionHandlerBuilder builder) {
+        Http2ConnectionHandler handler = builder.frameListener(new Http2FrameAdapter())
                 .initialSettings(
                         new Http2Settings().maxHeaderListSize(MAX_HEADER_BYTES).pushEnabled(false))
                 .gracefulShutdownTimeoutMillis(0)
@@ -150,6 +180,29 @@ final class Http2Client extends Http2EventAdapter {
         }
     }
 
+    /** Returns whether a stream may be opened, given the server's limit and the caller's. */
+    boolean canOpen(int maxStreams) {
+        Http2Connection connection = handler.connection();
+        return context.channel().isActive()
+                && context.channel().bytesBeforeWritable() < MAX_UNSENT_BYTES
+                && nextStreamId > 0
+                && !connection.goAwayReceived()
+                && connection.local().canOpenStream()
+                && connection.numActiveStreams() < maxStreams;
+    }
+
+    /** Lets the server send this many more bytes on a stream of a {@linkplain #shared shared} connection. */
+    void acknowledge(int id, int bytes) {
+        Http2Stream stream = handler.connection().stream(id);
+        try {
+            if (id > 0 && stream != null && handler.decoder().flowController().consumeBytes(stream, bytes)) {
+                handler.flush(context);
+            }
+        } catch (Http2Exception failure) {
+            handler.onError(context, false, failure);
+        }
+    }
+
     /** Resets a stream unless it has already ended. */
     void cancel(int id) {
         if (id > 0 && handler.connection().stream(id) != null) {
@@ -217,7 +270,7 @@ final class Http2Client extends Http2EventAdapter {
         }
     }
 
-    private boolean isIdle() {
+    boolean isIdle() {
         return handler.connection().numActiveStreams() == 0;
     }
 
@@ -256,7 +309,7 @@ final class Http2Client extends Http2EventAdapter {
         if (listener != null) {
             listener.data(data, last);
         }
-        return consumed;
+        return onReady == null ? consumed : padding;
     }
 
     @Override
@@ -268,7 +321,14 @@ final class Http2Client extends Http2EventAdapter {
     }
 
     @Override
-    public void onSettingsRead(ChannelHandlerContext from, Http2Settings settings) {
+    public void onSettingsRead(ChannelHandlerContext from, Http2Settings settings) throws Http2Exception {
+        if (!ready && onReady != null) {
+            Http2LocalFlowController windows = handler.decoder().flowController();
+            Http2Stream whole = handler.connection().connectionStream();
+            windows.incrementWindowSize(whole, ReceiveWindows.LARGE_BYTES - windows.initialWindowSize(whole));
+            ready = true;
+            onReady.accept(this);
+        }
         ready = true;
     }
 

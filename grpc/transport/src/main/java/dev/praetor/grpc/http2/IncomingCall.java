@@ -250,9 +250,15 @@ final class IncomingCall implements Responder {
             handlerResponded();
             if (streamClosed) {
                 listener.run();
-            } else {
-                closed = listener;
+                return;
             }
+            Runnable earlier = closed;
+            closed = earlier == null
+                    ? listener
+                    : () -> {
+                        earlier.run();
+                        listener.run();
+                    };
         });
     }
 
