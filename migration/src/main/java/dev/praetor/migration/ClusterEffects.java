@@ -1,5 +1,6 @@
 package dev.praetor.migration;
 
+import dev.praetor.base.task.Tasks;
 import dev.praetor.migration.plan.Effects;
 import dev.praetor.migration.raft.AppendEntries;
 import dev.praetor.migration.raft.ConsulRaftClient;
@@ -9,12 +10,14 @@ import dev.praetor.migration.raft.RaftServer;
 import dev.praetor.migration.standby.ConsulServers;
 import dev.praetor.migration.standby.Download;
 import dev.praetor.migration.standby.LocalCluster;
+import dev.praetor.migration.standby.PeerRedirect;
 import dev.praetor.migration.standby.Replies;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.operator.RaftStats;
 import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.Router;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.module.ServerContext;
@@ -41,6 +44,7 @@ final class ClusterEffects implements Effects {
     private final ConsulMembership membership;
     private final RaftServer self;
     private final ConsulRaftClient raft;
+    private final PeerRedirect peers;
     private final long term;
 
     /** Keeps an abandoned copy from finishing after a later one. */
@@ -48,13 +52,15 @@ final class ClusterEffects implements Effects {
 
     private volatile String token = "";
 
-    ClusterEffects(Standby standby, ServerContext context, Dialer dialer, long term) {
+    ClusterEffects(Standby standby, ServerContext context, Dialer dialer, Router router, long term) {
         this.cluster = standby.cluster();
         this.consul = standby.consul();
         this.membership = new ConsulMembership(consul, context);
         this.self =
                 new RaftServer(context.settings().nodeId(), context.settings().serverAddress());
         this.raft = new ConsulRaftClient(dialer, self);
+        this.peers = new PeerRedirect(
+                router, context.datacenter(), context.settings().nodeName());
         this.term = term;
     }
 
@@ -75,9 +81,20 @@ final class ClusterEffects implements Effects {
         token = secret;
     }
 
+    /** Forgets the token, and undoes the operation's temporary changes in the background. Idempotent. */
+    void finish() {
+        token = "";
+        Runnable restore = peers.end();
+        if (restore != null) {
+            Thread.ofVirtual().name("migration").start(() -> Tasks.run("migration", restore));
+        }
+    }
+
     @Override
     public List<ConsulServerLog> preflight() throws IOException {
-        return membership.check(token);
+        List<ConsulServerLog> voters = membership.check(token);
+        peers.check(token);
+        return voters;
     }
 
     @Override
@@ -137,8 +154,14 @@ final class ClusterEffects implements Effects {
     }
 
     @Override
+    public void redirectPeers() throws IOException {
+        peers.publish(token);
+    }
+
+    @Override
     public void hold() throws IOException {
         cluster.hold(term);
+        peers.confirm();
     }
 
     @Override
@@ -153,5 +176,6 @@ final class ClusterEffects implements Effects {
 
     void close() {
         raft.close();
+        finish();
     }
 }

@@ -6,6 +6,7 @@ import dev.praetor.migration.plan.MoveRequest;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.protocol.Router;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.endpoint.migration.MigrationControl;
 import dev.praetor.server.leader.LeaderTask;
@@ -19,11 +20,14 @@ public final class Coordinator implements ServerModule, MigrationControl {
 
     private final Standby standby;
     private final Dialer dialer;
+    private final Router router;
     private volatile @Nullable MigrationDriver driver;
 
-    public Coordinator(Standby standby, Dialer dialer) {
+    /** @param router calls the cluster that has the current state, including its peering methods */
+    public Coordinator(Standby standby, Dialer dialer, Router router) {
         this.standby = standby;
         this.dialer = dialer;
+        this.router = router;
     }
 
     @Override
@@ -32,7 +36,7 @@ public final class Coordinator implements ServerModule, MigrationControl {
             @Override
             public void start(long term) {
                 MigrationDriver started = new MigrationDriver(
-                        new ClusterEffects(standby, context, dialer, term), context.clock(), context.timers());
+                        new ClusterEffects(standby, context, dialer, router, term), context.clock(), context.timers());
                 driver = started;
                 started.advance();
             }

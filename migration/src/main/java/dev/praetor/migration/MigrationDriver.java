@@ -130,7 +130,7 @@ final class MigrationDriver {
             timer = timers.schedule(Duration.ofMillis(next - now()), this::advance);
         }
         if (!migration.isBusy()) {
-            effects.useToken("");
+            effects.finish();
         }
         if (!migration.isBusy() && !waiters.isEmpty()) {
             respond(

@@ -125,7 +125,14 @@ final class GrpcPorts {
 
     private @Nullable PeerAcceptor peerAcceptor() {
         PeerPort port = agent.core.created().peerPort();
-        return port == null ? null : new PeerAcceptor(port, () -> peerService(port));
+        if (port == null) {
+            return null;
+        }
+        MigrationModule migration = agent.core.created().migration();
+        return new PeerAcceptor(
+                port,
+                () -> peerService(port),
+                migration == null ? null : (channel, local) -> migration.peers().accept(channel, port::isReady, local));
     }
 
     private synchronized ChannelTakeover peerService(PeerPort port) {

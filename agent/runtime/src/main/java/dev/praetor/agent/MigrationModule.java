@@ -6,16 +6,21 @@ import dev.praetor.agent.connect.RootsQuery;
 import dev.praetor.agent.stream.ConsulPeering;
 import dev.praetor.agent.telemetry.LeaderTelemetry;
 import dev.praetor.agent.telemetry.LogTelemetry;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.mesh.leaf.Watch;
 import dev.praetor.migration.Coordinator;
+import dev.praetor.migration.standby.PeerPipes;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.connect.IndexedCARoots;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.ServerExtensions;
@@ -61,7 +66,13 @@ final class MigrationModule {
                         agent.config.remoteAcls(),
                         agent.access.observer(),
                         agent.host.fatal()));
-        Coordinator coordinator = new Coordinator(standby, network.dialer());
+        Coordinator coordinator = new Coordinator(standby, network.dialer(), new Router() {
+            @Override
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                // The router needs the server, which needs the coordinator.
+                return router().call(method, request, caller);
+            }
+        });
         node = ServerNode.start(
                 settings,
                 agent.clock,
@@ -109,6 +120,10 @@ final class MigrationModule {
     /** Wraps the gRPC methods of the server port. */
     Methods serverPort(Methods local) {
         return standby.connections().serverPort(local, network.dialer());
+    }
+
+    PeerPipes peers() {
+        return standby.peers();
     }
 
     /** Wraps the handler of an external gRPC port. */

@@ -52,6 +52,9 @@ public interface Effects {
 
     State export() throws IOException;
 
+    /** Gives the peers that dial Consul the address of a standby. The fence must follow within seconds. */
+    void redirectPeers() throws IOException;
+
     /** Holds requests and waits for writes in flight. The hold ends with the leader's term or a change of phase. */
     void hold() throws IOException;
 

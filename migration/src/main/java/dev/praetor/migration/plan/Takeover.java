@@ -86,9 +86,20 @@ final class Takeover {
                 context.progress().succeed();
             } else {
                 sortByLog(terms);
-                context.store().reserveTerm(scope, terms.max(RaftResponse::term), this::hold);
+                redirectPeers(() -> context.store().reserveTerm(scope, terms.max(RaftResponse::term), this::hold));
             }
         });
+    }
+
+    private void redirectPeers(Runnable next) {
+        scope.call(
+                CHECK_TIMEOUT,
+                effects -> {
+                    effects.redirectPeers();
+                    return true;
+                },
+                _ -> next.run(),
+                this::abort);
     }
 
     private void hold(long term) {

@@ -50,6 +50,7 @@ public final class Standby implements Relay {
     private final ConsulCalls calls;
     private final ConsulServers consul;
     private final SwitchedConnections connections;
+    private final PeerPipes peers;
     private volatile @Nullable WriteBarrier barrier;
     private volatile @Nullable ServerContext context;
     private volatile @Nullable LeaderTasks tasks;
@@ -85,6 +86,11 @@ public final class Standby implements Relay {
                 tools.clock(), tools.timers(), tools.blocking(), times, HeapShare.RELAYED_CALLS.bytes());
         leader = new ConsulLeader(settings.nodeName(), servers, links.calls(), tools.clock());
         calls = new ConsulCalls(links.calls(), leader, times);
+        peers = new PeerPipes(
+                requests,
+                () -> leader.serverFor(CallKind.READ),
+                servers,
+                () -> Objects.requireNonNull(barrier).leadership());
         consul = new ConsulServers(datacenter, pools.lan(), links);
         connections = new SwitchedConnections(requests, leader);
     }
@@ -107,6 +113,10 @@ public final class Standby implements Relay {
 
     public SwitchedConnections connections() {
         return connections;
+    }
+
+    public PeerPipes peers() {
+        return peers;
     }
 
     /** Returns the timeouts of relayed RPCs. */

@@ -200,6 +200,11 @@ final class ModelLeader implements Effects {
     }
 
     @Override
+    public void redirectPeers() {
+        // The model has no peers.
+    }
+
+    @Override
     public void release() throws IOException {
         change(() -> holding = false);
     }

@@ -16,6 +16,11 @@ public record PeeringCertificate(String serverName, String certPem, String keyPe
         return "server." + datacenter + ".peering." + trustDomain;
     }
 
+    /** Returns whether a name has the form of a {@link #serverName}. */
+    public static boolean isServerName(String name) {
+        return name.startsWith("server.") && name.contains(".peering.");
+    }
+
     /** Omits the key. */
     @Override
     public String toString() {

@@ -30,7 +30,8 @@ public final class PeerAddresses {
     }
 
     /**
-     * Returns the addresses that peers dial: the gateways' WAN addresses or the servers' gRPC TLS ports. May be empty.
+     * Returns the addresses that peers dial: the WAN addresses of the gateways, or of the servers' gRPC TLS ports. May
+     * be empty.
      */
     public static List<String> advertised(StateSnapshot state) {
         if (throughGateways(state)) {
@@ -42,7 +43,10 @@ public final class PeerAddresses {
             String port =
                     server.serviceMeta() == null ? null : server.serviceMeta().get("grpc_tls_port");
             if (port != null && !port.startsWith("-") && !port.equals("0")) {
-                addresses.add(GoHostPort.join(server.address(), port));
+                String wan = server.taggedAddresses() == null
+                        ? ""
+                        : server.taggedAddresses().getOrDefault("wan", "");
+                addresses.add(GoHostPort.join(wan.isEmpty() ? server.address() : wan, port));
             }
         }
         return addresses;

@@ -113,19 +113,26 @@ public final class GrpcServer implements AutoCloseable {
             }
             connections.add(channel);
             PeerAcceptor acceptor = tls == null ? null : peers.get();
-            PeeringCertificate certificate =
-                    acceptor == null ? null : acceptor.port().certificate();
-            if (acceptor == null || certificate == null) {
+            if (acceptor == null || (acceptor.relay() == null && acceptor.port().certificate() == null)) {
                 serve(channel);
                 return;
             }
             channel.pipeline().addLast(new ServerNameSwitch(handshakeTimeout.get(), name -> {
-                if (name.equalsIgnoreCase(certificate.serverName())) {
-                    servePeer(channel, acceptor, certificate);
+                if (acceptor.relay() != null && PeeringCertificate.isServerName(name)) {
+                    acceptor.relay().accept(channel, () -> serve(channel, name, acceptor));
                 } else {
-                    serve(channel);
+                    serve(channel, name, acceptor);
                 }
             }));
+        }
+
+        private void serve(Channel channel, String serverName, PeerAcceptor acceptor) {
+            PeeringCertificate certificate = acceptor.port().certificate();
+            if (certificate != null && serverName.equalsIgnoreCase(certificate.serverName())) {
+                servePeer(channel, acceptor, certificate);
+            } else {
+                serve(channel);
+            }
         }
 
         private void serve(Channel channel) {

@@ -53,6 +53,11 @@ public final class PeerPort {
         return node.peering().leader().certificate();
     }
 
+    /** Returns whether this server accepts streams. A new leader first loads the peerings and gets a certificate. */
+    public boolean isReady() {
+        return certificate() != null && node.peering().leader().current() != null;
+    }
+
     /** Returns the TLS configuration that presents a certificate. */
     public synchronized ServerTls tls(PeeringCertificate certificate) throws TlsException {
         ServerTls current = tls;
