@@ -106,6 +106,7 @@ final class CommandNames {
         {"migrate", "Takes over a running Consul datacenter"},
         {"migrate back", "Hands the datacenter back to Consul"},
         {"migrate check", "Checks whether a Consul datacenter can be taken over"},
+        {"migrate resolve", "Puts Consul or Praetor in charge in an emergency"},
         {"migrate run", "Moves the datacenter to the standby servers"},
         {"migrate status", "Shows the phase of the migration"},
         {"monitor", "Streams the agent's logs"},

@@ -63,6 +63,7 @@ import dev.praetor.cli.command.login.LoginCommand;
 import dev.praetor.cli.command.login.LogoutCommand;
 import dev.praetor.cli.command.migrate.MigrateCheckCommand;
 import dev.praetor.cli.command.migrate.MigrateCommand;
+import dev.praetor.cli.command.migrate.MigrateResolveCommand;
 import dev.praetor.cli.command.migrate.MigrateStatusCommand;
 import dev.praetor.cli.command.operator.AutopilotGetConfigCommand;
 import dev.praetor.cli.command.operator.AutopilotSetConfigCommand;
@@ -236,6 +237,7 @@ final class Commands {
                 """, subcommandHelp("migrate"));
             case "migrate back" -> new MigrateCommand(MigrateCommand.Direction.BACK);
             case "migrate check" -> new MigrateCheckCommand();
+            case "migrate resolve" -> new MigrateResolveCommand();
             case "migrate run" -> new MigrateCommand(MigrateCommand.Direction.RUN);
             case "migrate status" -> new MigrateStatusCommand();
             case "monitor" -> new MonitorCommand();

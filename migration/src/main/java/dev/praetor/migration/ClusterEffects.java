@@ -1,6 +1,7 @@
 package dev.praetor.migration;
 
 import dev.praetor.base.task.Tasks;
+import dev.praetor.migration.plan.ConsulView;
 import dev.praetor.migration.plan.Effects;
 import dev.praetor.migration.raft.AppendEntries;
 import dev.praetor.migration.raft.ConsulRaftClient;
@@ -124,6 +125,21 @@ final class ClusterEffects implements Effects {
     @Override
     public RaftStats stats(ConsulServerLog server) throws IOException {
         return consul.call(membership.locate(server), StatusMethods.RAFT_STATS, Nothing.INSTANCE);
+    }
+
+    @Override
+    public List<ConsulServerLog> liveServers() throws IOException {
+        return membership.liveServers();
+    }
+
+    @Override
+    public ConsulView inspect(ConsulServerLog server) throws IOException {
+        return membership.inspect(server);
+    }
+
+    @Override
+    public long stateIndex() {
+        return cluster.stateIndex();
     }
 
     @Override

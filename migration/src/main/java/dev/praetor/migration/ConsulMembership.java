@@ -1,16 +1,25 @@
 package dev.praetor.migration;
 
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.Pool;
+import dev.praetor.migration.plan.ConsulView;
 import dev.praetor.migration.preflight.RpcPreflight;
 import dev.praetor.migration.standby.ConsulServers;
+import dev.praetor.migration.standby.Replies;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.operator.RaftServer;
+import dev.praetor.model.operator.RaftStats;
+import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.Nothing;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,12 +27,19 @@ import java.util.stream.Stream;
 /** Finds Consul's servers, and checks that they can be taken over. Thread-safe. */
 final class ConsulMembership {
 
+    /** How long a restarted server that is still alone in the LAN pool waits to rejoin it. */
+    private static final Duration REJOIN_WAIT = Duration.ofSeconds(2);
+
+    private static final Duration REJOIN_POLL = Duration.ofMillis(20);
+
     private final ConsulServers consul;
     private final ServerContext context;
+    private final long rejoinDeadline;
 
     ConsulMembership(ConsulServers consul, ServerContext context) {
         this.consul = consul;
         this.context = context;
+        this.rejoinDeadline = System.nanoTime() + REJOIN_WAIT.toNanos();
     }
 
     /** Returns the names of the servers that have not left. */
@@ -61,6 +77,34 @@ final class ConsulMembership {
         return servers.stream()
                 .map(server -> new ConsulServerLog(server.id(), server.name(), server.raftAddress(), 0, 0))
                 .toList();
+    }
+
+    /** Returns the live servers. Blocks briefly after a restart, because a single server leads before it rejoins. */
+    List<ConsulServerLog> liveServers() throws IOException {
+        Pool lan = context.pools().lan();
+        try {
+            while (lan.aliveMembers() <= 1 && rejoinDeadline - System.nanoTime() > 0) {
+                Thread.sleep(REJOIN_POLL);
+            }
+        } catch (InterruptedException abandoned) {
+            throw Replies.interrupted();
+        }
+        return alive().stream()
+                .map(server -> new ConsulServerLog(server.id(), server.name(), server.raftAddress(), 0, 0))
+                .toList();
+    }
+
+    /** Blocks. */
+    ConsulView inspect(ConsulServerLog server) throws IOException {
+        ServerAddress address = locate(server);
+        RaftStats log = consul.call(address, StatusMethods.RAFT_STATS, Nothing.INSTANCE);
+        List<String> peers = consul.call(address, StatusMethods.PEERS, DCSpecificRequestCodec.ZERO);
+        String leader = consul.call(address, StatusMethods.LEADER, DCSpecificRequestCodec.ZERO);
+        return new ConsulView(
+                address.hostAndPort(),
+                log,
+                Objects.requireNonNullElse(peers, List.of()),
+                leader.equals(address.hostAndPort()));
     }
 
     /** Returns the IDs of the voters in a server's own configuration. Blocks. */

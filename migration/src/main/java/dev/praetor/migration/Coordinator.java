@@ -32,11 +32,15 @@ public final class Coordinator implements ServerModule, MigrationControl {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
+        standby.inspectionGate().enable();
         registry.raftTask("migration", _ -> new LeaderTask() {
             @Override
             public void start(long term) {
                 MigrationDriver started = new MigrationDriver(
-                        new ClusterEffects(standby, context, dialer, router, term), context.clock(), context.timers());
+                        new ClusterEffects(standby, context, dialer, router, term),
+                        context.clock(),
+                        context.timers(),
+                        () -> standby.inspectionGate().admit(term));
                 driver = started;
                 started.advance();
             }
@@ -67,6 +71,11 @@ public final class Coordinator implements ServerModule, MigrationControl {
     @Override
     public Reply<MigrationStatus> back(MigrationRequest request) {
         return submit(request, true);
+    }
+
+    @Override
+    public Reply<MigrationStatus> resolve(boolean keepPraetor) {
+        return driver().resolve(keepPraetor);
     }
 
     private Reply<MigrationStatus> submit(MigrationRequest request, boolean back) {

@@ -13,12 +13,15 @@ import dev.praetor.migration.plan.Migration;
 import dev.praetor.migration.plan.MoveRequest;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.ConsulServerStatus;
+import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.model.migration.ResolveOptions;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -35,6 +38,7 @@ final class MigrationDriver {
     private final ClusterEffects effects;
     private final Clock clock;
     private final Timers timers;
+    private final Runnable admitWrites;
     private final long origin;
 
     @GuardedBy("this")
@@ -57,7 +61,12 @@ final class MigrationDriver {
     @GuardedBy("this")
     private boolean closed;
 
-    MigrationDriver(ClusterEffects effects, Clock clock, Timers timers) {
+    @GuardedBy("this")
+    private boolean admitted;
+
+    /** @param admitWrites runs once, when the leader's writes need not wait any longer */
+    MigrationDriver(ClusterEffects effects, Clock clock, Timers timers, Runnable admitWrites) {
+        this.admitWrites = admitWrites;
         this.effects = effects;
         this.clock = clock;
         this.timers = timers;
@@ -81,6 +90,31 @@ final class MigrationDriver {
             throw conflict(
                     "another operation is at the step " + migration.status().step() + "; wait for it to finish");
         }
+        return awaitResult();
+    }
+
+    /** Starts to put one side in charge, unless it already is. */
+    synchronized Reply<MigrationStatus> resolve(boolean keepPraetor) {
+        if (closed) {
+            throw new NotLeaderException("node is not the leader");
+        }
+        if (status().phase().equals(keepPraetor ? MigrationRecord.ACTIVE : MigrationRecord.STANDBY)
+                && !migration.isBusy()) {
+            return Reply.of(status());
+        }
+        Optional<String> refusal = migration.resolve(keepPraetor, now());
+        if (refusal.isPresent()) {
+            throw conflict(refusal.get());
+        }
+        LOG.atWarn()
+                .addKeyValue("keep", keepPraetor ? ResolveOptions.PRAETOR : ResolveOptions.CONSUL)
+                .log("an operator is resolving the migration; writes that only the other side has will be lost");
+        respond(new Outcome.Failure<>(conflict("praetor migrate resolve has interrupted the operation")));
+        return awaitResult();
+    }
+
+    @GuardedBy("this")
+    private Reply<MigrationStatus> awaitResult() {
         Object key = new Object();
         PendingReply<MigrationStatus> reply = new PendingReply<>(() -> waiters.remove(key));
         waiters.put(key, reply);
@@ -116,6 +150,10 @@ final class MigrationDriver {
     private void dispatch() {
         MigrationStatus result = migration.result();
         log(result);
+        if (!admitted && migration.admitsWrites()) {
+            admitted = true;
+            start(admitWrites);
+        }
         running.entrySet().removeIf(entry -> {
             boolean abandoned = !entry.getKey().isAwaited();
             if (abandoned) {
@@ -166,7 +204,11 @@ final class MigrationDriver {
             LOG.atInfo().addKeyValue("step", status.step()).log("started migration step");
         }
         if (!status.error().equals(loggedError) && !status.error().isEmpty()) {
-            LOG.atWarn().addKeyValue("error", status.error()).log("migration step failed");
+            if (status.phase().equals(MigrationRecord.CONFLICT)) {
+                LOG.atError().addKeyValue("error", status.error()).log("stopped accepting writes");
+            } else {
+                LOG.atWarn().addKeyValue("error", status.error()).log("migration step failed");
+            }
         }
         loggedStep = status.step();
         loggedError = status.error();

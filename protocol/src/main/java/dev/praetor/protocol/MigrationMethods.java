@@ -35,7 +35,7 @@ public final class MigrationMethods {
             MigrationRequestCodec.INSTANCE,
             MigrationStatusCodec.INSTANCE);
 
-    /** Hands the datacenter back to Consul. Idempotent. */
+    /** Hands the datacenter back to Consul or, with {@code Keep}, resolves a conflict. Idempotent. */
     public static final Method<MigrationRequest, MigrationStatus> BACK = new Method<>(
             "Praetor.MigrationBack",
             Feature.MIGRATION,

@@ -24,6 +24,12 @@ record Context(RaftServer self, Scheduler scheduler, MigrationStore store, Heart
         return new Scope(scheduler);
     }
 
+    /** Ends every step in progress, with its calls, timers and heartbeats. Changes to the record still complete. */
+    void abandon() {
+        heartbeats.stop();
+        scheduler.abandon();
+    }
+
     long now() {
         return scheduler.now();
     }

@@ -44,6 +44,11 @@ public interface Effects {
     /** Returns the index and term of a server's last log entry, ignoring any snapshot. */
     RaftStats stats(ConsulServerLog server) throws IOException;
 
+    /** Returns the Consul servers that are alive in the LAN pool, without log positions. */
+    List<ConsulServerLog> liveServers() throws IOException;
+
+    ConsulView inspect(ConsulServerLog server) throws IOException;
+
     /** Returns the IDs of the voters in a server's latest configuration. */
     Set<String> voters(ConsulServerLog server) throws IOException;
 
@@ -54,6 +59,9 @@ public interface Effects {
 
     /** Gives the peers that dial Consul the address of a standby. The fence must follow within seconds. */
     void redirectPeers() throws IOException;
+
+    /** Returns the index that an export would have now. */
+    long stateIndex();
 
     /** Holds requests and waits for writes in flight. The hold ends with the leader's term or a change of phase. */
     void hold() throws IOException;

@@ -6,15 +6,22 @@ import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * One attempt to hand the datacenter back, up to the commit of {@code unsealing}: check, rehearse, hold and copy.
- * Consul's servers stay sealed throughout, so any failure can abort and leave Praetor in charge.
+ * Consul's servers stay sealed throughout, so any failure can abort and leave Praetor in charge. Each step
+ * continues without a minority that lags far behind. Consul's next leader adds those servers again.
  */
 final class Handback {
 
     /** A server responds only after the snapshot that it may be installing. */
     private static final long CHECK_TIMEOUT = 20_000;
+
+    /** How long a step waits at least for the other servers once a majority has responded. */
+    private static final long GRACE = 2_000;
+
+    static final long PAUSED_GRACE = 500;
 
     private final Context context;
     private final MoveRequest move;
@@ -38,18 +45,38 @@ final class Handback {
 
     void start() {
         context.progress().enter("check");
-        scope.callEach(recorded, CHECK_TIMEOUT, Effects::readTerm, logs -> {
-            servers = logs.servers();
-            lastLog = logs.max(RaftResponse::lastLog);
-            if (servers.size() < Context.majority(recorded)) {
-                context.progress()
-                        .fail(noMajority(logs.failures()) + "; start them on their old data directories and join them");
-                return;
+        callMajority(recorded, Scope.MESSAGE_TIMEOUT, Effects::inspect, views -> {
+            views.servers().stream()
+                    .takeWhile(_ -> scope.isOpen())
+                    .forEach(server -> followers.watch().check(server, views.of(server)));
+            if (scope.isOpen()) {
+                proceedWith(views, this::readTerms);
             }
-            followers.stop();
-            // In the old term, a delayed periodic snapshot could replace the final one.
-            context.store().reserveTerm(scope, logs.max(RaftResponse::term), this::rehearse);
         });
+    }
+
+    private void proceedWith(Responses<?> responses, Runnable next) {
+        servers = responses.servers();
+        if (servers.size() < Context.majority(recorded)) {
+            context.progress()
+                    .fail(noMajority(responses.failures())
+                            + "; start them on their old data directories and join them");
+        } else {
+            next.run();
+        }
+    }
+
+    private void readTerms() {
+        callMajority(
+                servers,
+                CHECK_TIMEOUT,
+                Effects::readTerm,
+                logs -> proceedWith(logs, () -> {
+                    lastLog = logs.max(RaftResponse::lastLog);
+                    followers.stop();
+                    // In the old term, a delayed periodic snapshot could replace the final one.
+                    context.store().reserveTerm(scope, logs.max(RaftResponse::term), this::rehearse);
+                }));
     }
 
     private void rehearse(long term) {
@@ -95,17 +122,16 @@ final class Handback {
      */
     private void startLogs(long term) {
         AppendEntries seal = context.seal(term, lastLog, term);
-        scope.callEach(
+        callMajority(
                 servers,
+                Scope.MESSAGE_TIMEOUT,
                 (effects, server) -> effects.append(server, seal).requireSuccess(),
-                seals -> continueWith(
-                        term,
-                        new SnapshotTransfer(lastLog + 1, seals.servers(), seals.failures()),
-                        () -> commitUnsealing(term)));
+                seals -> continueWith(term, lastLog + 1, seals, () -> commitUnsealing(term)));
     }
 
     private void commitUnsealing(long term) {
         scope.close();
+        followers.watch().stop();
         context.progress().enter("unseal");
         context.store()
                 .commit(
@@ -114,17 +140,33 @@ final class Handback {
     }
 
     private void copy(long term, Runnable next) {
-        SnapshotTransfer.send(context, scope, servers, term, lastLog, transfer -> continueWith(term, transfer, next));
+        SnapshotTransfer.prepare(
+                context,
+                scope,
+                term,
+                lastLog,
+                transfer -> callMajority(servers, transfer.timeout(), transfer::install, installs -> {
+                    installs.servers().forEach(server -> context.heartbeats().start(server, term));
+                    continueWith(term, transfer.index(), installs, next);
+                }),
+                reason -> abort(term, reason));
     }
 
-    private void continueWith(long term, SnapshotTransfer transfer, Runnable next) {
-        servers = transfer.servers();
-        lastLog = transfer.index();
+    private void continueWith(long term, long index, Responses<RaftResponse> responses, Runnable next) {
+        servers = responses.servers();
+        lastLog = index;
         if (servers.size() < Context.majority(recorded)) {
-            abort(term, noMajority(transfer.failures()));
+            abort(term, noMajority(responses.failures()));
         } else {
             next.run();
         }
+    }
+
+    private <R> void callMajority(
+            List<ConsulServerLog> targets, long timeout, Scope.Request<R> request, Consumer<Responses<R>> next) {
+        long shortest = pausedAt.isPresent() ? PAUSED_GRACE : GRACE;
+        scope.callEnough(
+                targets, Context.majority(recorded), timeout, took -> Math.max(shortest, took / 2), request, next);
     }
 
     private String noMajority(String failures) {

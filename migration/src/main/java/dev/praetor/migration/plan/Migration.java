@@ -7,6 +7,7 @@ import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationStatus;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -15,6 +16,11 @@ import java.util.OptionalLong;
  * at once, and discards it when the term ends.
  */
 public final class Migration {
+
+    private static final String RESOLVE = "resolve";
+
+    /** Long enough for the owner to report a refusal before the switch continues. */
+    private static final long RESUME_DELAY = 500;
 
     private final Scheduler scheduler;
     private final Context context;
@@ -27,14 +33,19 @@ public final class Migration {
     public Migration(RaftServer self, MigrationRecord record, long now) {
         scheduler = new Scheduler(now);
         context = new Context(
-                self, scheduler, new MigrationStore(new Scope(scheduler), record), new Heartbeats(scheduler), progress);
+                self, scheduler, new MigrationStore(scheduler, record), new Heartbeats(scheduler), progress);
         followers = new FollowerSync(context);
-        switch (record.phase()) {
+        resume();
+    }
+
+    private void resume() {
+        switch (record().phase()) {
             case MigrationRecord.SEALING -> {
                 progress.enter("seal");
                 new Sealing(context, followers, OptionalLong.empty()).recover();
             }
-            case MigrationRecord.ACTIVE -> followers.startAbove(record.term());
+            case MigrationRecord.ACTIVE -> followers.resume();
+            case MigrationRecord.CONFLICT -> progress.fail(MigrationRecord.CONFLICT_ADVICE);
             case MigrationRecord.UNSEALING -> {
                 movingBack = true;
                 progress.enter("unseal");
@@ -51,13 +62,18 @@ public final class Migration {
      */
     public boolean submit(MoveRequest move, long now) {
         if (isBusy()) {
-            return move.back() == movingBack && move.dryRun() == dryRun;
+            return !progress.step().equals(RESOLVE) && move.back() == movingBack && move.dryRun() == dryRun;
+        }
+        if (isIn(MigrationRecord.SEALING) || isIn(MigrationRecord.UNSEALING)) {
+            return false;
         }
         scheduler.advance(now);
         movingBack = move.back();
         dryRun = move.dryRun();
         progress.rehearsed(0);
-        if (move.back() != record().phase().equals(MigrationRecord.ACTIVE)) {
+        if (isIn(MigrationRecord.CONFLICT)) {
+            progress.fail(MigrationRecord.CONFLICT_ADVICE);
+        } else if (move.back() != isIn(MigrationRecord.ACTIVE)) {
             progress.succeed();
         } else if (move.back()) {
             new Handback(context, move, followers).start();
@@ -65,6 +81,38 @@ public final class Migration {
             new Takeover(context, move, followers).start();
         }
         return true;
+    }
+
+    /**
+     * Starts to put one side in charge, from {@code conflict} or from a switch that cannot finish. It has finished once
+     * {@link #isBusy} is false.
+     *
+     * @return the reason if it is refused
+     */
+    public Optional<String> resolve(boolean keepPraetor, long now) {
+        if (isIn(MigrationRecord.STANDBY) || isIn(MigrationRecord.ACTIVE)) {
+            return Optional.of("there is nothing to resolve in the phase " + record().phase() + "; use praetor migrate "
+                    + (isIn(MigrationRecord.ACTIVE) ? "back" : "run") + " to switch sides");
+        }
+        if (progress.step().equals(RESOLVE) || !context.store().isIdle()) {
+            return Optional.of("the step " + progress.step() + " is in progress; try again");
+        }
+        context.abandon();
+        scheduler.advance(now);
+        dryRun = false;
+        progress.enter(RESOLVE);
+        Resolution resolution = new Resolution(context, followers);
+        if (keepPraetor) {
+            resolution.keepPraetor();
+        } else {
+            resolution.keepConsul(() -> context.newScope().after(RESUME_DELAY, this::resume));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns false while a new leader's writes must wait, because it has not looked for a conflict yet. */
+    public boolean admitsWrites() {
+        return followers.watch().admitsWrites();
     }
 
     public <R> void complete(Call<R> call, Outcome<R> outcome, long now) {
@@ -108,6 +156,10 @@ public final class Migration {
                 .sorted(Comparator.comparing(ConsulServerStatus::name))
                 .toList();
         return new MigrationStatus(record().phase(), pauseMs, servers, progress.step(), progress.error());
+    }
+
+    private boolean isIn(String phase) {
+        return record().phase().equals(phase);
     }
 
     private MigrationRecord record() {

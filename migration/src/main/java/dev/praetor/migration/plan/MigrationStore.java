@@ -3,6 +3,7 @@ package dev.praetor.migration.plan;
 import dev.praetor.model.migration.MigrationRecord;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
@@ -20,18 +21,25 @@ final class MigrationStore {
 
     private static final long RETRY_DELAY = 200;
 
+    private final Scheduler scheduler;
     private final Scope scope;
     private final Queue<Runnable> changes = new ArrayDeque<>();
     private MigrationRecord record;
 
-    MigrationStore(Scope scope, MigrationRecord record) {
-        this.scope = scope;
+    MigrationStore(Scheduler scheduler, MigrationRecord record) {
+        this.scheduler = scheduler;
+        this.scope = new Scope(scheduler, () -> true);
         this.record = record;
     }
 
     /** Returns the last record that is known to be committed. */
     MigrationRecord record() {
         return record;
+    }
+
+    /** Returns whether no change is in progress. */
+    boolean isIdle() {
+        return changes.isEmpty();
     }
 
     /**
@@ -59,11 +67,12 @@ final class MigrationStore {
 
     /** Retries until the leader's term ends, because a commit that failed may still have taken effect. */
     void commit(UnaryOperator<MigrationRecord> update, Runnable next) {
+        Runnable resume = unlessAbandoned(next);
         enqueue(() -> {
             MigrationRecord updated = update.apply(record);
             retry(effects -> effects.commit(updated), () -> {
                 record = updated;
-                next.run();
+                resume.run();
             });
         });
     }
@@ -77,7 +86,17 @@ final class MigrationStore {
     }
 
     void release(Runnable next) {
-        enqueue(() -> retry(Effects::release, next));
+        Runnable resume = unlessAbandoned(next);
+        enqueue(() -> retry(Effects::release, resume));
+    }
+
+    private Runnable unlessAbandoned(Runnable next) {
+        BooleanSupplier wanted = scheduler.untilAbandoned();
+        return () -> {
+            if (wanted.getAsBoolean()) {
+                next.run();
+            }
+        };
     }
 
     private void retry(Call.Action action, Runnable next) {

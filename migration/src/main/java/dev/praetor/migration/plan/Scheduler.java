@@ -21,6 +21,7 @@ final class Scheduler {
     private final List<Call<?>> outbox = new ArrayList<>();
     private long now;
     private long sequence;
+    private int epoch;
 
     Scheduler(long now) {
         this.now = now;
@@ -28,6 +29,16 @@ final class Scheduler {
 
     long now() {
         return now;
+    }
+
+    /** Returns a condition that holds until the next call of {@link #abandon}. */
+    BooleanSupplier untilAbandoned() {
+        int current = epoch;
+        return () -> epoch == current;
+    }
+
+    void abandon() {
+        epoch++;
     }
 
     void schedule(long delay, BooleanSupplier needed, Runnable task) {

@@ -4,7 +4,9 @@ import dev.praetor.model.migration.ConsulServerLog;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A group of calls and timers that are abandoned together. None of their callbacks runs after the scope is closed, so
@@ -21,14 +23,21 @@ final class Scope {
     }
 
     private final Scheduler scheduler;
+    private final BooleanSupplier parentOpen;
     private boolean open = true;
 
+    /** Creates a scope that {@link Context#abandon} closes too. */
     Scope(Scheduler scheduler) {
+        this(scheduler, scheduler.untilAbandoned());
+    }
+
+    Scope(Scheduler scheduler, BooleanSupplier parentOpen) {
         this.scheduler = scheduler;
+        this.parentOpen = parentOpen;
     }
 
     boolean isOpen() {
-        return open;
+        return open && parentOpen.getAsBoolean();
     }
 
     void close() {
@@ -63,6 +72,38 @@ final class Scope {
         collect(servers, timeout, request, (_, responses) -> {
             if (responses.count() == servers.size()) {
                 next.accept(responses);
+            }
+        });
+    }
+
+    /**
+     * Like {@link #callEach}, but a frozen server cannot delay the step for the whole timeout. Once {@code enough}
+     * servers have responded, the others get a grace period, and their calls are then abandoned.
+     *
+     * @param grace computes that period from the time that has passed
+     */
+    <R> void callEnough(
+            Collection<ConsulServerLog> servers,
+            int enough,
+            long timeout,
+            LongUnaryOperator grace,
+            Request<R> request,
+            Consumer<Responses<R>> next) {
+        if (servers.isEmpty()) {
+            next.accept(new Responses<>());
+        }
+        long started = scheduler.now();
+        Scope calls = new Scope(scheduler, this::isOpen);
+        calls.collect(servers, timeout, request, (server, responses) -> {
+            Runnable finish = () -> {
+                calls.close();
+                next.accept(responses);
+            };
+            if (responses.count() == servers.size()) {
+                finish.run();
+            } else if (responses.servers().size() == enough
+                    && responses.servers().contains(server)) {
+                calls.after(grace.applyAsLong(scheduler.now() - started), finish);
             }
         });
     }

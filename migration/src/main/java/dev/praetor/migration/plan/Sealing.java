@@ -68,7 +68,7 @@ final class Sealing {
         sealing.collect(unchanged, Scope.MESSAGE_TIMEOUT, seal, (_, seals) -> {
             if (seals.servers().size() == Context.majority(servers)) {
                 sealing.close();
-                activate();
+                activate(seals.servers());
             } else if (seals.count() == unchanged.size()) {
                 retry("the seal failed on " + seals.failures(), RETRY_DELAY);
             }
@@ -90,7 +90,8 @@ final class Sealing {
         if (terms.servers().size() < Context.majority(servers)) {
             retry(
                     "only " + terms.servers().size() + " of " + servers.size()
-                            + " Consul servers respond; start the others",
+                            + " Consul servers respond; start the others or, if they are lost, run praetor migrate"
+                            + " resolve",
                     RETRY_DELAY);
             return;
         }
@@ -160,12 +161,24 @@ final class Sealing {
         });
     }
 
-    private void activate() {
+    /** A server that may have missed the seal may also have entries from a Consul leader between two attempts. */
+    private void activate(List<ConsulServerLog> sealed) {
         context.progress().enter("activate");
-        context.endPause(MigrationRecord.ACTIVE, pausedAt, () -> {
+        List<ConsulServerLog> logs = servers.stream()
+                .map(server -> sealed.contains(server) ? server : server.withLastTerm(term()))
+                .toList();
+        Runnable finish = () -> {
             followers.start(term());
             context.progress().succeed();
-        });
+        };
+        context.store()
+                .commit(
+                        old -> old.withPhase(MigrationRecord.ACTIVE).withServers(logs),
+                        () -> context.store()
+                                .commitPhase(
+                                        MigrationRecord.ACTIVE,
+                                        context.now() - pausedAt.orElse(context.now()),
+                                        finish));
     }
 
     private void returnToStandby() {

@@ -7,6 +7,7 @@ import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * The phase {@code unsealing}: the recorded servers have the final snapshot, and become voters again. Once the first
@@ -46,7 +47,7 @@ final class Unsealing {
     }
 
     private void readLogs() {
-        scope.callEach(record.servers(), Effects::readTerm, this::unseal);
+        callMajority(record.servers(), Effects::readTerm, this::unseal);
     }
 
     private void unseal(Responses<RaftResponse> logs) {
@@ -57,7 +58,7 @@ final class Unsealing {
         }
         // Every attempt appends the same entry, in the recorded term, so that all logs agree. The message around it
         // uses the server's own term: a delayed TimeoutNow may have raised that, and a lower one would be rejected.
-        scope.callEach(
+        callMajority(
                 logs.servers(server -> logs.of(server).lastLog() == record.index()),
                 (effects, server) -> effects.append(
                                 server,
@@ -65,6 +66,15 @@ final class Unsealing {
                                         logs.of(server).term(), record.index(), record.term(), record.term(), voters))
                         .requireSuccess(),
                 appends -> elect(logs, appends.servers()));
+    }
+
+    /** Consul's next leader sends the configuration to a server that is left out here. */
+    private void callMajority(
+            List<ConsulServerLog> servers,
+            Scope.Request<RaftResponse> request,
+            Consumer<Responses<RaftResponse>> next) {
+        int majority = Context.majority(record.servers());
+        scope.callEnough(servers, majority, Scope.MESSAGE_TIMEOUT, _ -> Handback.PAUSED_GRACE, request, next);
     }
 
     private void elect(Responses<RaftResponse> logs, List<ConsulServerLog> appended) {
@@ -76,7 +86,8 @@ final class Unsealing {
         if (unsealed.size() < Context.majority(record.servers())) {
             context.progress()
                     .stall("only " + unsealed.size() + " of " + voters.size()
-                            + " Consul servers can vote; start the others");
+                            + " Consul servers can vote; start the others or, if they are lost, run praetor"
+                            + " migrate resolve");
             retry.run();
         } else {
             context.startElection(scope, unsealed, retry);

@@ -88,7 +88,8 @@
  * throughout {@code active} a majority of Consul's servers is sealed.</b> {@code PhaseGate}, in the server module,
  * enforces the first half. This package enforces the second: it seals before it commits {@code active}, and commits
  * {@code unsealing} before it unseals. In {@code standby}, Praetor's servers relay requests to Consul. A Praetor server
- * that is cut off may still see an old phase, but it cannot commit a write without the rest of its cluster.
+ * that is cut off may still see an old phase, but it cannot commit a write without the rest of its cluster. A fifth
+ * phase, {@code conflict}, is reached only after an operator has intervened; see "Manual recovery".
  *
  * <h2>The takeover</h2>
  *
@@ -202,14 +203,45 @@
  *
  * No argument above uses a clock. Timeouts decide only when to give up or retry. The price is availability: if Consul
  * loses a majority for good in {@code sealing} or {@code unsealing}, Praetor cannot learn the outcome, and keeps
- * holding writes.
+ * holding writes until the operator decides.
+ *
+ * <h2>Manual recovery</h2>
+ *
+ * An operator can remove a seal: with {@code peers.json}, by bootstrapping Consul again, or by restoring old data
+ * directories. That is the only way back while Praetor is down. Consul then accepts writes although the record says
+ * {@code active}, and Praetor cannot prevent it. It guarantees less: <b>it never overwrites those writes unless told
+ * to, and it stops once it can see them.</b>
+ *
+ * <ul>
+ *   <li><b>Inspection.</b> Praetor reads each live server's configuration, last entry and leader every second. A new
+ *       leader does so before it accepts a write or sends a message, but waits only briefly for a server that does not
+ *       respond. An unsealed server is no evidence, because a minority may have missed the seal. Evidence is an
+ *       unsealed server with an emptied log, an entry in a term above the recorded one, or a claim to lead;
+ *       {@link ConsulView} has the rules. A rising term is none, because candidates raise it too.
+ *   <li><b>Conflict.</b> On evidence, Praetor commits the phase {@code conflict}, in which it holds requests and sends
+ *       nothing. It does not relay, because a stray server may have a state that is months old.
+ *   <li><b>Snapshots.</b> A server can be recovered between an inspection and the arrival of a snapshot. So Praetor
+ *       raises the server's term to the snapshot's first, and inspects it again. A leader that is elected after that
+ *       has a higher term, and by the term rule the snapshot is rejected.
+ *   <li><b>Resolution.</b> In {@code conflict}, {@code sealing} and {@code unsealing}, the operator can name the side
+ *       that wins. For Consul, Praetor commits {@code standby} if a Consul server leads. For Praetor, it fences the
+ *       servers that respond, overwrites them with a sealed snapshot, and commits {@code active}. That may leave a
+ *       majority unsealed. If it returns and elects a leader, the inspection finds a new conflict.
+ * </ul>
+ *
+ * Recovering Praetor's own cluster from a minority can roll the record back. If {@code active} returns after a
+ * handback, the inspection finds Consul's leader. If {@code sealing} returns, it needs a resolution once Consul's
+ * servers have installed a snapshot. If {@code standby} returns, Consul is sealed and needs {@code peers.json}.
  *
  * <h2>Assumptions</h2>
  *
  * <ul>
  *   <li>Consul's Raft library follows the rules above. The preflight allows only a tested release.
- *   <li>Servers keep their disks. Nobody restores an old data directory, bootstraps Consul again or overrides its
- *       voters with {@code peers.json}, any of which would remove a seal.
+ *   <li>The two guarantees need servers that keep their disks, and an operator who neither removes a seal nor forces a
+ *       resolution. Otherwise only those of "Manual recovery" hold.
+ *   <li>The inspection sees only servers in the LAN pool. A cluster that was bootstrapped again, or restored from
+ *       before the takeover, may show no evidence while it has no leader. Its term also starts below Praetor's, so a
+ *       snapshot that is already on its way can overwrite it.
  *   <li>Only one Praetor cluster takes over. The preflight fails if Praetor's servers form separate clusters.
  *   <li>Consul's own elections, which raise its term by one each, do not land on a term that Praetor reserves. The gap
  *       of 1,000 is there for this.
@@ -237,12 +269,12 @@
  *
  * {@link Migration} is the entry point. {@link Takeover} runs takeover steps 1 to 5 and {@link Sealing} the rest;
  * {@link Handback} runs handback steps 1 to 4 and {@link Unsealing} the rest. While Praetor is active,
- * {@link FollowerSync} sends the sealed servers snapshots for their stale reads. {@link MigrationStore} commits the
- * record.
+ * {@link FollowerSync} sends the sealed servers snapshots for their stale reads, and {@link ConsulWatch} inspects them.
+ * {@link Resolution} carries out the operator's decision. {@link MigrationStore} commits the record.
  *
  * <p>The package has no I/O, threads or clock: it receives the time in milliseconds, and requests {@link Effects}. That
  * lets {@code MigrationSimulationTest} run it against a model of Consul's Raft library with a fault at every step, and
- * check both guarantees on every acknowledged write.
+ * check both guarantees on every acknowledged write. {@code RecoveryTest} adds the operator to that model.
  */
 @NullMarked
 package dev.praetor.migration.plan;

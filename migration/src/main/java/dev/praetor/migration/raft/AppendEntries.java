@@ -27,6 +27,14 @@ public record AppendEntries(
         return new AppendEntries(term, 0, 1, 0, 0, List.of());
     }
 
+    /**
+     * Raises the receiver's term, and is then rejected because it follows an entry that no log has. Unlike a fence, it
+     * does not count as contact with a leader, which would make the receiver's old state look recent to clients.
+     */
+    public static AppendEntries raiseTerm(long term) {
+        return new AppendEntries(term, Long.MAX_VALUE, 1, 0, 0, List.of());
+    }
+
     public static AppendEntries heartbeat(long term) {
         return new AppendEntries(term, 0, 0, 0, 0, List.of());
     }

@@ -98,6 +98,10 @@ public final class LocalCluster {
                 .meta();
     }
 
+    public long stateIndex() {
+        return StateStreamWriter.index(consensus.snapshot());
+    }
+
     /** Serializes the current state once, to measure it. */
     public Export export() throws IOException {
         StateSnapshot state = consensus.snapshot();

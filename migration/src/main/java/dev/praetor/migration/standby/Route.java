@@ -20,7 +20,7 @@ record Route(boolean relayed, boolean held) {
         return switch (stored.progress().phase()) {
             case MigrationRecord.STANDBY -> new Route(true, held);
             case MigrationRecord.ACTIVE -> new Route(false, held);
-            case MigrationRecord.UNSEALING -> new Route(false, true);
+            case MigrationRecord.UNSEALING, MigrationRecord.CONFLICT -> new Route(false, true);
             default -> new Route(true, true);
         };
     }

@@ -6,6 +6,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.auth.RemoteObserver;
@@ -52,6 +53,7 @@ public final class Standby implements Relay {
     private final SwitchedConnections connections;
     private final PeerPipes peers;
     private volatile @Nullable WriteBarrier barrier;
+    private volatile @Nullable InspectionGate inspectionGate;
     private volatile @Nullable ServerContext context;
     private volatile @Nullable LeaderTasks tasks;
     private String loggedPhase = "";
@@ -107,6 +109,11 @@ public final class Standby implements Relay {
                 Objects.requireNonNull(context), requests, Objects.requireNonNull(barrier), this::refresh);
     }
 
+    /** Available once the server registers its extra modules. */
+    public InspectionGate inspectionGate() {
+        return Objects.requireNonNull(inspectionGate);
+    }
+
     public ConsulServers consul() {
         return consul;
     }
@@ -136,7 +143,9 @@ public final class Standby implements Relay {
 
     @Override
     public Consensus consensus(Consensus local) {
-        WriteBarrier created = new WriteBarrier(local);
+        InspectionGate gate = new InspectionGate(local);
+        inspectionGate = gate;
+        WriteBarrier created = new WriteBarrier(gate);
         barrier = created;
         return created;
     }
@@ -148,7 +157,14 @@ public final class Standby implements Relay {
                 local,
                 new RemoteTokenResolver(
                         tools.acl(), lookups, () -> AclLookup.EMPTY, tools.aclObserver(), tools.clock()),
-                requests);
+                () -> relays() && !isSealing());
+    }
+
+    /** In {@code sealing}, the copy has all of Consul's tokens, and the operator needs one even if Consul is lost. */
+    private boolean isSealing() {
+        WriteBarrier raft = barrier;
+        StoredMigration stored = raft == null ? null : MigrationStateModule.read(raft.snapshot());
+        return stored != null && stored.isIn(MigrationRecord.SEALING);
     }
 
     @Override

@@ -7,14 +7,15 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.auth.remote.RemoteTokenResolver;
 import dev.praetor.server.route.LeaderHold;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves tokens like a client agent while Consul has the current state. */
-record SwitchedTokens(TokenResolver local, RemoteTokenResolver consul, RequestSwitch requests)
+record SwitchedTokens(TokenResolver local, RemoteTokenResolver consul, BooleanSupplier inConsul)
         implements TokenResolver {
     @Override
     public Permissions of(String token) {
-        if (requests.route().relayed()) {
+        if (inConsul.getAsBoolean()) {
             // The local state is empty or an old copy, in which a deleted token may still exist.
             throw new RpcException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": a standby has no tokens of its own");
         }
@@ -23,6 +24,6 @@ record SwitchedTokens(TokenResolver local, RemoteTokenResolver consul, RequestSw
 
     @Override
     public @Nullable Reply<Permissions> resolveAsync(String token) {
-        return requests.route().relayed() ? consul.of(token) : local.resolveAsync(token);
+        return inConsul.getAsBoolean() ? consul.of(token) : local.resolveAsync(token);
     }
 }

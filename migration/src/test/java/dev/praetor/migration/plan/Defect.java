@@ -8,5 +8,7 @@ enum Defect {
     MINORITY_SEAL,
     RECOVERY_IGNORES_LOGS,
     NO_HOLD,
-    UNSEALING_NOT_COMMITTED
+    UNSEALING_NOT_COMMITTED,
+    /** Matters only after an operator has recovered Consul. */
+    NO_INSPECTION
 }

@@ -41,7 +41,9 @@ final class MigrationSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"NONE", "NO_INSPECTION"})
     void detectsAMissingSafeguard(Defect defect) {
         Stream<String> violations = LongStream.range(0, 2_000).mapToObj(seed -> violation(seed, defect));
         assertThat(violations.anyMatch(

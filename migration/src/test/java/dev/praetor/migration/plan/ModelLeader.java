@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ final class ModelLeader implements Effects {
     }
 
     boolean holds() {
-        return holding;
+        return holding || !migration.admitsWrites();
     }
 
     void depose(long frozenFor, long thenRunsFor) {
@@ -71,6 +72,12 @@ final class ModelLeader implements Effects {
     void submit(MoveRequest move) {
         migration.submit(move, network.now());
         dispatch();
+    }
+
+    Optional<String> resolve(boolean keepPraetor) {
+        Optional<String> refusal = migration.resolve(keepPraetor, network.now());
+        dispatch();
+        return refusal;
     }
 
     private void dispatch() {
@@ -148,6 +155,7 @@ final class ModelLeader implements Effects {
                 request.lastLogTerm(),
                 ids(request.voters()),
                 new BigInteger(state.open().readAllBytes()));
+        world.installs++;
         return send(world.step(), server, target -> target.install(id, request.term(), snapshot));
     }
 
@@ -166,6 +174,29 @@ final class ModelLeader implements Effects {
                 server,
                 target ->
                         ignoresLogs() ? new RaftStats("", server.lastTerm(), server.lastIndex()) : target.log.stats());
+    }
+
+    @Override
+    public List<ConsulServerLog> liveServers() {
+        return world.consul.stream()
+                .filter(ModelServer::isUp)
+                .map(server -> new ConsulServerLog(server.id, server.id, server.id, 0, 0))
+                .toList();
+    }
+
+    @Override
+    public ConsulView inspect(ConsulServerLog server) throws IOException {
+        return send(
+                world.step(),
+                server,
+                target -> world.defect == Defect.NO_INSPECTION
+                        ? new ConsulView(target.id, target.log.stats(), List.of(id), false)
+                        : new ConsulView(target.id, target.log.stats(), target.log.voters(), target.isLeader()));
+    }
+
+    @Override
+    public long stateIndex() {
+        return export().index();
     }
 
     @Override

@@ -62,6 +62,23 @@ final class ModelLog {
         }
     }
 
+    /** Applies the whole log, and replaces it with a snapshot that has new voters, as {@code peers.json} does. */
+    void recover(List<String> voters) {
+        reload();
+        commit(last().index(), _ -> {});
+        newestOnDisk = new Snapshot(last().index(), last().term(), voters, state);
+        entries.clear();
+    }
+
+    /** Deletes the data, and bootstraps a new cluster unless there are no voters. */
+    void wipe(List<String> voters) {
+        entries.clear();
+        newestOnDisk = new Snapshot(0, 0, List.of(), BigInteger.ZERO);
+        if (!voters.isEmpty()) {
+            entries.put(1L, new Entry(1, 1, null, voters));
+        }
+    }
+
     void takeSnapshot() {
         Position position = stored(stateIndex);
         if (position != null && stateIndex > lastSnapshot.index() && stateIndex >= committed.index()) {

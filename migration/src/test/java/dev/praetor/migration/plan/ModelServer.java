@@ -49,6 +49,7 @@ final class ModelServer {
     private long firstIndexOfTerm;
     private int campaigns;
     private int ticks;
+    private int stops;
     private boolean transferring;
 
     ModelServer(String id, ModelLog log, boolean preVote, List<ModelServer> all, Network network, Writes writes) {
@@ -72,13 +73,42 @@ final class ModelServer {
 
     void crash(long duration) {
         if (isUp()) {
-            role = Role.DOWN;
+            stop();
+            int crash = stops;
             network.after(duration, () -> {
-                log.reload();
-                follow(term);
-                resetTimer();
+                if (stops == crash) {
+                    start();
+                }
             });
         }
+    }
+
+    /** Stays down until {@link #start}. */
+    void stop() {
+        role = Role.DOWN;
+        stops++;
+    }
+
+    void start() {
+        log.reload();
+        follow(term);
+        resetTimer();
+    }
+
+    /** Restarts with {@code peers.json}. */
+    void recover(List<String> voters) {
+        stop();
+        log.recover(voters);
+        start();
+    }
+
+    /** Restarts with an empty data directory. */
+    void wipe(List<String> bootstrapVoters) {
+        stop();
+        log.wipe(bootstrapVoters);
+        term = 1;
+        votedIn = 0;
+        start();
     }
 
     void write() {

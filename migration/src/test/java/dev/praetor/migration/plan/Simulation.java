@@ -24,11 +24,12 @@ final class Simulation {
     final Network network;
     final List<ModelServer> consul = new ArrayList<>();
     final Defect defect;
+    final Writes writes = new Writes();
     MigrationRecord record = MigrationRecord.INITIAL;
     BigInteger state = BigInteger.ZERO;
     long index;
+    int installs;
 
-    private final Writes writes = new Writes();
     private Supplier<Fault> faults = () -> Fault.NONE;
     private ModelLeader leader;
     private ModelServer lastConsulLeader;
@@ -70,6 +71,25 @@ final class Simulation {
             Writes.check(attempt < 60, "the migration is stuck: " + migration().status() + consul);
             run(2_000);
         }
+    }
+
+    /** Runs {@code migrate resolve} once, and returns its error. */
+    String resolve(boolean keepPraetor) {
+        network.runUntil(60_000, () -> leader.leads());
+        ModelLeader current = leader;
+        return current.resolve(keepPraetor).orElseGet(() -> {
+            network.runUntil(60_000, () -> !current.leads() || !current.migration.isBusy());
+            return current.leads() ? current.migration.status().error() : "the leader changed";
+        });
+    }
+
+    /** Stops Praetor until {@link #startPraetor}. */
+    void stopPraetor() {
+        leader.depose(0, 0);
+    }
+
+    void startPraetor() {
+        leader = new ModelLeader(this, "p0");
     }
 
     void run(long duration) {
@@ -151,6 +171,9 @@ final class Simulation {
 
     void commit(MigrationRecord next) {
         Writes.check(next.term() >= record.term(), "the recorded term went backward");
+        Writes.check(
+                writes.isSplit() || defect != Defect.NONE || !next.phase().equals(MigrationRecord.CONFLICT),
+                "a false alarm: " + consul);
         record = next;
         index++;
         writes.praetorActive(next.phase().equals(MigrationRecord.ACTIVE));

@@ -11,10 +11,36 @@ final class Writes {
     private BigInteger acknowledged = BigInteger.ZERO;
     private long index;
     private int next;
+    private boolean split;
+    private BigInteger consulsOwn = BigInteger.ZERO;
+    private int firstChecked;
     private int firstWhileActive = Integer.MAX_VALUE;
+
+    /** Accepts that an operator has given Consul a history of its own, until {@link #rejoin}. */
+    void split() {
+        split = true;
+    }
+
+    /** Returns the writes that Consul has acknowledged since the split. */
+    BigInteger consulsOwn() {
+        return consulsOwn;
+    }
+
+    /** Continues with the state that the operator has chosen, and forgives the loss of all other writes. */
+    void rejoin(BigInteger kept) {
+        split = false;
+        acknowledged = acknowledged.or(consulsOwn).and(kept);
+        consulsOwn = BigInteger.ZERO;
+        index = 0;
+        firstChecked = next;
+    }
 
     Write begin() {
         return new Write(next++, acknowledged, index);
+    }
+
+    boolean isSplit() {
+        return split;
     }
 
     BigInteger acknowledged() {
@@ -26,6 +52,13 @@ final class Writes {
     }
 
     void acknowledgeByConsul(Write write, BigInteger state, long writeIndex) {
+        if (split) {
+            consulsOwn = consulsOwn.setBit(write.id());
+            return;
+        }
+        if (write.id() < firstChecked) {
+            return;
+        }
         check(write.id() < firstWhileActive, "two clusters accept writes");
         acknowledge(write, state, writeIndex);
     }

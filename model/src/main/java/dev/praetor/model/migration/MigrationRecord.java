@@ -25,6 +25,15 @@ public record MigrationRecord(String phase, long term, long pauseMs, long index,
     /** The state is copied back, and Consul's servers may have regained their votes. */
     public static final String UNSEALING = "unsealing";
 
+    /**
+     * Both clusters may have writes that the other lacks, and Praetor waits for the operator. It needs no feature gate:
+     * 0.4.0 accepts no writes in a phase that it does not know.
+     */
+    public static final String CONFLICT = "conflict";
+
+    public static final String CONFLICT_ADVICE = "Consul may have accepted writes of its own, so Praetor accepts none."
+            + " Choose a side with: praetor migrate resolve -keep=consul or -keep=praetor";
+
     public static final MigrationRecord INITIAL = new MigrationRecord(STANDBY, 0, 0, 0, List.of());
 
     public MigrationRecord(String phase, long term, long pauseMs, long index, @Nullable List<ConsulServerLog> servers) {
@@ -33,5 +42,13 @@ public record MigrationRecord(String phase, long term, long pauseMs, long index,
         this.pauseMs = pauseMs;
         this.index = index;
         this.servers = servers == null ? List.of() : List.copyOf(servers);
+    }
+
+    public MigrationRecord withPhase(String next) {
+        return new MigrationRecord(next, term, pauseMs, index, servers);
+    }
+
+    public MigrationRecord withServers(List<ConsulServerLog> next) {
+        return new MigrationRecord(phase, term, pauseMs, index, next);
     }
 }

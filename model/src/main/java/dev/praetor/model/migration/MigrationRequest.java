@@ -11,6 +11,8 @@ import dev.praetor.model.wire.Inline;
  * @param maxPauseMs the longest acceptable write pause; 0 selects the default
  * @param dryRun whether to stop after the rehearsal
  * @param force whether to continue although the rehearsal was too slow
+ * @param keep the side that {@code migrate resolve} puts in charge, or empty. It is a field of {@code MigrationBack}
+ *     and not a gated method, because a feature gate stays closed while a server is down
  */
 @GoStruct("MigrationRequest")
 public record MigrationRequest(
@@ -18,7 +20,14 @@ public record MigrationRequest(
         long maxPauseMs,
         boolean dryRun,
         boolean force,
-        @Inline WriteRequest writeRequest) implements AddressedWrite {
+        String keep,
+        @Inline WriteRequest writeRequest)
+        implements AddressedWrite {
     public static final long DEFAULT_MAX_PAUSE_MS = 4_000;
     public static final long LONGEST_PAUSE_MS = 600_000;
+
+    /** Returns a request for {@code MigrationBack}. A leader that does not know the field only rehearses. */
+    public static MigrationRequest resolve(String datacenter, String keep, WriteRequest writeRequest) {
+        return new MigrationRequest(datacenter, 0, true, false, keep, writeRequest);
+    }
 }

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * The progress of a migration.
  *
- * @param phase {@code none}, {@code standby}, {@code sealing}, {@code active} or {@code unsealing}
+ * @param phase {@code none}, {@code standby}, {@code sealing}, {@code active}, {@code unsealing} or
+ *     {@code conflict}
  * @param pauseMs the last write pause or, in the response to a dry run, the duration of the rehearsed copy
  * @param step the step in progress; empty if there is none
  * @param error why the leader's last attempt failed; empty if it succeeded

@@ -30,11 +30,17 @@ final class MigrationCheck {
                         ID,
                         "Praetor's servers are on standby, and Consul is in charge",
                         "Take over with: praetor migrate run"));
+            case MigrationRecord.CONFLICT ->
+                Optional.of(Finding.fail(
+                        ID,
+                        "Praetor has stopped accepting writes, because Consul may have accepted writes of its own",
+                        "Choose a side with: praetor migrate resolve -keep=consul or -keep=praetor"));
             default ->
                 Optional.of(Finding.fail(
                         ID,
                         "Writes are paused in the phase " + phase,
-                        "Keep a majority of both Consul's and Praetor's servers running; see: praetor migrate status"));
+                        "Keep a majority of both Consul's and Praetor's servers running; see: praetor migrate status."
+                                + " If Consul's is lost for good, run: praetor migrate resolve"));
         };
     }
 

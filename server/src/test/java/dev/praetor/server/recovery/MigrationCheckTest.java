@@ -36,13 +36,14 @@ class MigrationCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"standby, warn", "sealing, fail", "unsealing, fail"})
+    @CsvSource({"standby, warn", "sealing, fail", "unsealing, fail", "conflict, fail"})
     void neverAdvisesRetiringServersThatAreStillNeeded(String phase, String level) {
         Finding finding = MigrationCheck.of(in(phase), List.of(member("c1", SERVER, MemberStatus.ALIVE)))
                 .orElseThrow();
 
         assertThat(finding.level()).isEqualTo(level);
         assertThat(finding.fix()).doesNotContain("leave");
+        assertThat(finding.fix().contains("migrate resolve")).isEqualTo(level.equals("fail"));
     }
 
     private static StoredMigration in(String phase) {

@@ -8,6 +8,8 @@ import dev.praetor.model.migration.MigrationOptions;
 import dev.praetor.model.migration.MigrationOptionsCodec;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.migration.MigrationStatusCodec;
+import dev.praetor.model.migration.ResolveOptions;
+import dev.praetor.model.migration.ResolveOptionsCodec;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonWriter;
 
@@ -29,6 +31,15 @@ record MigrationClient(ConsulClient agent) {
     AgentResponse send(String operation, MigrationOptions options) throws ClientException {
         return agent.put(
                 new Target(PATH + "/" + operation), JsonWriter.encode(options, MigrationOptionsCodec.INSTANCE));
+    }
+
+    MigrationStatus resolve(ResolveOptions options) throws ClientException {
+        AgentResponse response =
+                agent.put(new Target(PATH + "/resolve"), JsonWriter.encode(options, ResolveOptionsCodec.INSTANCE));
+        if (response.status() == 409) {
+            throw new ClientException(response.text().strip());
+        }
+        return decode(response);
     }
 
     static MigrationStatus decode(AgentResponse response) throws ClientException {

@@ -47,6 +47,8 @@ final class StatusText {
             case "activate" -> "Resuming writes";
             case "unseal" -> "Restoring Consul's voters";
             case "elect" -> "Waiting for Consul to elect a leader";
+            case "stop" -> "Stopping writes";
+            case "resolve" -> "Putting the chosen side in charge";
             default -> "Waiting for the leader";
         };
     }
@@ -58,6 +60,7 @@ final class StatusText {
             case "sealing" -> " (moving to Praetor; writes are paused)";
             case "active" -> " (Praetor is in charge)";
             case "unsealing" -> " (moving to Consul; writes are paused)";
+            case "conflict" -> " (Praetor has stopped accepting writes)";
             default -> "";
         };
     }

@@ -53,6 +53,22 @@ final class MigrateCommandsTest {
     }
 
     @Test
+    void resolveStatesTheLossAndSendsNothingUntilItIsAccepted() {
+        String resolve = "PUT /v1/praetor/migration/resolve";
+        agent.respond(resolve, status("active"));
+
+        assertThat(agent.run("migrate", "resolve", "-accept-data-loss").error()).contains("-keep must be");
+        assertThat(agent.run("migrate", "resolve", "-keep=consul").error())
+                .contains("Every write that only Praetor has is lost", "-accept-data-loss");
+        assertThat(agent.requests()).isEmpty();
+
+        assertThat(agent.run("migrate", "resolve", "-keep=praetor", "-accept-data-loss")
+                        .out())
+                .isEqualTo("Praetor is now in charge.\n");
+        assertThat(agent.lastRequest()).isEqualTo(resolve + " {\"Keep\":\"praetor\",\"AcceptDataLoss\":true}");
+    }
+
+    @Test
     void aConflictPrintsItsReason() {
         assertThat(agent.respond(RUN, 409, "Cannot migrate: too slow").run("migrate", "run"))
                 .isEqualTo(new CommandResult(1, "", "Cannot migrate: too slow\n"));
@@ -94,6 +110,9 @@ final class MigrateCommandsTest {
         try (DevAgent dev = DevAgent.start()) {
             assertThat(Run.of(dev.address(), "migrate", "status").out()).contains("none (no migration is configured)");
             assertThat(Run.of(dev.address(), "migrate", "run").error()).startsWith("Cannot migrate: ");
+            assertThat(Run.of(dev.address(), "migrate", "resolve", "-keep=consul", "-accept-data-loss")
+                            .error())
+                    .contains("Cannot migrate: the leader was not started with");
             assertThat(Run.of(dev.address(), "migrate", "back", "-max-pause=1h").error())
                     .isEqualTo("MaxPause must be between 1ms and 10m0s, but is 1h0m0s\n");
         }

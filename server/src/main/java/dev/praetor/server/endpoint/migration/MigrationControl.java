@@ -14,4 +14,7 @@ public interface MigrationControl {
 
     /** Hands the datacenter back to Consul. */
     Reply<MigrationStatus> back(MigrationRequest request);
+
+    /** Puts one side in charge, and discards the writes that only the other has. */
+    Reply<MigrationStatus> resolve(boolean keepPraetor);
 }

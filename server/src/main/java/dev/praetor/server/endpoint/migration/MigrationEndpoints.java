@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.model.migration.ResolveOptions;
 import dev.praetor.protocol.MigrationMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -28,9 +29,17 @@ public final class MigrationEndpoints implements ServerModule {
         registry.method(
                 MigrationMethods.RUN,
                 (request, _) -> controlFor(request).run(request).map(MigrationEndpoints::response));
-        registry.method(
-                MigrationMethods.BACK,
-                (request, _) -> controlFor(request).back(request).map(MigrationEndpoints::response));
+        registry.method(MigrationMethods.BACK, (request, _) -> back(request).map(MigrationEndpoints::response));
+    }
+
+    private Reply<MigrationStatus> back(MigrationRequest request) {
+        if (request.keep().isEmpty()) {
+            return controlFor(request).back(request);
+        }
+        if (!ResolveOptions.isSide(request.keep())) {
+            throw new RpcException(ErrorCode.CONFLICT, MigrationStatus.CONFLICT + "Keep must be consul or praetor");
+        }
+        return controlFor(request).resolve(request.keep().equals(ResolveOptions.PRAETOR));
     }
 
     private static RpcResponse<MigrationStatus> response(MigrationStatus status) {

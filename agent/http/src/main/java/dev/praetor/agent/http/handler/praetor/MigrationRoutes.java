@@ -14,6 +14,8 @@ import dev.praetor.model.migration.MigrationOptionsCodec;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.migration.MigrationStatusCodec;
+import dev.praetor.model.migration.ResolveOptions;
+import dev.praetor.model.migration.ResolveOptionsCodec;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.WriteRequest;
@@ -42,6 +44,11 @@ record MigrationRoutes(PraetorCalls calls) {
                 .optionalBody(MigrationOptions.class)
                 .returns(MigrationStatus.class)
                 .handler(request -> start(MigrationMethods.BACK, request));
+        routes.put("/v1/praetor/migration/resolve", "Put Consul or Praetor in charge after a conflict")
+                .query(DATACENTER)
+                .body(ResolveOptions.class)
+                .returns(MigrationStatus.class)
+                .handler(this::resolve);
     }
 
     private Reply<Response> status(Request request) {
@@ -69,8 +76,29 @@ record MigrationRoutes(PraetorCalls calls) {
                 pause.toMillis(),
                 options.dryRun(),
                 options.force(),
+                "",
                 new WriteRequest(calls.common().token(request)));
         return respond(calls.call(method, call, request));
+    }
+
+    private Reply<Response> resolve(Request request) {
+        ResolveOptions options = JsonBody.strict(request, ResolveOptionsCodec.INSTANCE, JsonBody.DECODE_FAILED);
+        if (!ResolveOptions.isSide(options.keep())) {
+            throw new HttpError(400, "Keep must be consul or praetor, but is \"" + options.keep() + "\"");
+        }
+        if (!options.acceptDataLoss()) {
+            throw new HttpError(400, "The writes that only the other side has are lost; set AcceptDataLoss to confirm");
+        }
+        MigrationRequest call = MigrationRequest.resolve(
+                calls.common().datacenter(request),
+                options.keep(),
+                new WriteRequest(calls.common().token(request)));
+        return respond(calls.call(MigrationMethods.BACK, call, request).map(status -> {
+            if (!status.phase().equals(options.phase())) {
+                throw new HttpError(409, MigrationStatus.CONFLICT + "the leader runs an older release; upgrade it");
+            }
+            return status;
+        }));
     }
 
     private static Reply<Response> respond(Reply<MigrationStatus> reply) {
