@@ -43,17 +43,35 @@ public final class Hcl {
         return values;
     }
 
-    private static List<Node.Item> items(byte[] text, Flattening flattening) throws HclException {
+    /**
+     * Returns the items that Consul reads from the input, in order and with any repeats. Unlike {@link #parse}, this
+     * accepts input of which Consul silently drops a part, so use it only for text that Consul may have stored.
+     *
+     * @throws HclException if Consul rejects the input too, or it {@linkplain HclException#isOverLimit exceeds a limit}
+     */
+    public static List<HclItem> parseStored(byte[] text) throws HclException {
+        byte[] lines = boundedLines(text);
+        return HclItem.of(
+                isJson(lines)
+                        ? Flattening.WITH_LABELS.of(new TolerantJsonParser(lines).parse())
+                        : new HclParser(lines, true).parse());
+    }
+
+    private static byte[] boundedLines(byte[] text) throws HclException {
         if (text.length > MAX_LENGTH) {
-            throw new HclException("longer than " + MAX_LENGTH + " bytes");
+            throw HclException.tooLong(MAX_LENGTH);
         }
-        byte[] lines = withoutCarriageReturns(text);
+        return withoutCarriageReturns(text);
+    }
+
+    private static List<Node.Item> items(byte[] text, Flattening flattening) throws HclException {
+        byte[] lines = boundedLines(text);
         return isJson(lines) ? flattening.of(new JsonParser(lines).parse()) : parseHcl(lines);
     }
 
     private static List<Node.Item> parseHcl(byte[] text) throws HclException {
         try {
-            return new HclParser(text).parse();
+            return new HclParser(text, false).parse();
         } catch (HclException error) {
             throw UnquotedText.explain(error, text);
         }

@@ -10,8 +10,14 @@ final class HclParser {
 
     private final HclScanner scanner;
     private final TokenReader tokens;
+    private final boolean tolerant;
 
-    HclParser(byte[] text) {
+    /** Whether a key had no assignment or block, which Consul never tolerates. */
+    private boolean valueMissing;
+
+    /** @param tolerant whether to drop an item that lacks its value, as Consul does, instead of rejecting the input */
+    HclParser(byte[] text, boolean tolerant) {
+        this.tolerant = tolerant;
         scanner = new HclScanner(text);
         tokens = new TokenReader(scanner);
     }
@@ -50,7 +56,7 @@ final class HclParser {
                     return items;
                 }
             }
-            Node.Item item = item();
+            Node.Item item = inBraces && tolerant ? itemOrStrayBrace() : item();
             if (item == null) {
                 return items;
             }
@@ -58,6 +64,18 @@ final class HclParser {
             if (tokens.next().kind() != TokenKind.COMMA) {
                 tokens.pushBack();
             }
+        }
+    }
+
+    /** Consul ignores an item whose value is cut short by a closing brace, if a second brace then closes the block. */
+    private Node.@Nullable Item itemOrStrayBrace() throws HclException {
+        try {
+            return item();
+        } catch (HclException error) {
+            if (tokens.current().kind() == TokenKind.RBRACE && !valueMissing) {
+                return null;
+            }
+            throw error;
         }
     }
 
@@ -69,7 +87,7 @@ final class HclParser {
             keys.add(token);
             token = tokens.next();
             if (keys.size() > TokenReader.MAX_DEPTH) {
-                throw HclException.at(token.position(), "more than " + TokenReader.MAX_DEPTH + " consecutive keys");
+                throw HclException.overLimit(token.position(), "more than " + TokenReader.MAX_DEPTH + " consecutive keys");
             }
         }
         Node value = switch (token.kind()) {
@@ -102,13 +120,14 @@ final class HclParser {
         return HclException.at(token.position(), "expected: IDENT | STRING | ASSIGN | LBRACE got: " + token.kind());
     }
 
-    private static HclException noValue(List<Token> keys, Token token) {
+    private HclException noValue(List<Token> keys, Token token) {
+        valueMissing = true;
         String keyText = keys.stream().map(Token::text).collect(Collectors.joining(" "));
         return HclException.at(
                 token.position(), "key '" + keyText + "' expected start of object ('{') or assignment ('=')");
     }
 
-    private Node assignment(List<Token> keys, Token sign) throws HclException {
+    private @Nullable Node assignment(List<Token> keys, Token sign) throws HclException {
         if (keys.size() > 1) {
             throw HclException.at(sign.position(), "nested object expected: LBRACE got: ASSIGN");
         }
@@ -116,6 +135,9 @@ final class HclParser {
             throw HclException.at(sign.position(), "no object keys found!");
         }
         Token token = tokens.next();
+        if (tolerant && token.kind() == TokenKind.EOF) {
+            return null;
+        }
         return switch (token.kind()) {
             case NUMBER, FLOAT, BOOL, STRING, HEREDOC -> new Node.Literal(token);
             case LBRACE -> braces(token);
@@ -182,7 +204,7 @@ final class HclParser {
         try {
             return kind.equals("object") ? braces(open) : list(open);
         } catch (HclException e) {
-            throw HclException.at(open.position(), "error while trying to parse " + kind + " within list: " + e.text());
+            throw e.within(open.position(), "error while trying to parse " + kind + " within list: ");
         }
     }
 }

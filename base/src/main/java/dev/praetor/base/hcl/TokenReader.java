@@ -27,6 +27,11 @@ final class TokenReader {
         return current;
     }
 
+    /** Returns the token that {@link #next} returned last. */
+    Token current() {
+        return current;
+    }
+
     void pushBack() {
         isPushedBack = true;
     }
@@ -35,7 +40,7 @@ final class TokenReader {
     void enter() throws HclException {
         depth++;
         if (depth > MAX_DEPTH) {
-            throw HclException.at(current.position(), "nested more than " + MAX_DEPTH + " levels deep");
+            throw HclException.overLimit(current.position(), "nested more than " + MAX_DEPTH + " levels deep");
         }
     }
 

@@ -119,7 +119,7 @@ public final class GrantedRules {
         }
         RuleSet ruleSet;
         try {
-            ruleSet = RuleSet.parse(rules);
+            ruleSet = RuleSet.parseStored(rules);
         } catch (RulesException invalid) {
             throw new RpcException(String.valueOf(invalid.getMessage()));
         }

@@ -11,8 +11,10 @@ public final class RuleSet {
 
     private final List<Rule> rules;
     private final List<String> warnings;
+    private final boolean mixedCase;
 
-    RuleSet(List<Rule> rules, List<String> warnings) {
+    RuleSet(List<Rule> rules, List<String> warnings, boolean mixedCase) {
+        this.mixedCase = mixedCase;
         this.warnings = warnings;
         this.rules = List.copyOf(rules);
     }
@@ -25,7 +27,21 @@ public final class RuleSet {
      *     … policy: …}
      */
     public static RuleSet parse(String rules) throws RulesException {
+        RulesReader.requireWellFormed(rules);
         return RulesReader.read(rules);
+    }
+
+    /**
+     * Like {@link #parse}, for the rules of a stored policy, which any release of Consul may have accepted. The last
+     * value of a repeated key wins, and of rules with a missing comma, brace or value, the part that Consul reads applies.
+     */
+    public static RuleSet parseStored(String rules) throws RulesException {
+        return RulesReader.read(rules);
+    }
+
+    /** Returns whether a level that applies is not in lowercase. Consul ranks such a level below all others. */
+    public boolean hasMixedCaseLevel() {
+        return mixedCase;
     }
 
     /**

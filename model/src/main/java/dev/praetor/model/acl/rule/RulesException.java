@@ -5,8 +5,20 @@ public final class RulesException extends Exception {
 
     private static final long serialVersionUID = 1;
 
+    private final boolean overLimit;
+
     RulesException(String message) {
+        this(message, false);
+    }
+
+    RulesException(String message, boolean overLimit) {
         super(message, null, false, false);
+        this.overLimit = overLimit;
+    }
+
+    /** Returns whether stored rules exceed a limit of the parser, and so may be valid in Consul. */
+    public boolean isOverLimit() {
+        return overLimit;
     }
 
     /** The message, never {@code null}. */

@@ -2,27 +2,42 @@ package dev.praetor.model.acl.rule;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.hcl.Hcl;
-import dev.praetor.base.hcl.HclBlocks;
 import dev.praetor.base.hcl.HclException;
+import dev.praetor.base.hcl.HclItem;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Parses policy rules. Validates them in Consul's order, because only the first error is reported. Not thread-safe. */
 final class RulesReader {
 
+    private static final String PARSE_ERROR = "Failed to parse ACL rules: ";
+
     /** The unnamed resources that are validated last. {@code acl} is validated first. */
     private static final List<Resource> LAST =
             List.of(Resource.KEYRING, Resource.OPERATOR, Resource.MESH, Resource.PEERING);
 
-    private final Map<String, Object> tree;
+    private final List<HclItem> items;
     private final List<Rule> rules = new ArrayList<>();
     private final RuleWarnings warnings = new RuleWarnings();
+    private boolean mixedCase;
 
-    private RulesReader(Map<String, Object> tree) {
-        this.tree = tree;
+    private RulesReader(List<HclItem> items) {
+        this.items = items;
+    }
+
+    /** Rejects the syntax that is tolerated only in stored rules. */
+    static void requireWellFormed(String text) throws RulesException {
+        try {
+            Hcl.parse(text.getBytes(StandardCharsets.UTF_8));
+        } catch (HclException error) {
+            throw parseError(error.text());
+        }
+        String repeated = RepeatedArgument.find(text);
+        if (repeated != null) {
+            throw parseError(repeated);
+        }
     }
 
     static RuleSet read(String text) throws RulesException {
@@ -35,11 +50,11 @@ final class RulesReader {
             reader.readScalar(resource);
         }
         reader.findUnknownRules();
-        return new RuleSet(reader.rules, reader.warnings.messages());
+        return new RuleSet(reader.rules, reader.warnings.messages(), reader.mixedCase);
     }
 
     private void findUnknownRules() {
-        for (String key : tree.keySet()) {
+        for (String key : keys(items)) {
             boolean known = key.equalsIgnoreCase(Resource.ACL.text())
                     || LAST.stream().anyMatch(resource -> key.equalsIgnoreCase(resource.text()))
                     || BlockKind.ALL.stream().anyMatch(kind -> key.equalsIgnoreCase(kind.key()));
@@ -49,26 +64,20 @@ final class RulesReader {
         }
     }
 
-    private static Map<String, Object> parse(String text) throws RulesException {
-        Map<String, Object> tree;
+    private static List<HclItem> parse(String text) throws RulesException {
         try {
-            tree = Hcl.parse(text.getBytes(StandardCharsets.UTF_8));
+            return Hcl.parseStored(text.getBytes(StandardCharsets.UTF_8));
         } catch (HclException error) {
-            throw parseError(error.text());
+            throw new RulesException(PARSE_ERROR + error.text(), error.isOverLimit());
         }
-        String repeated = RepeatedArgument.find(text);
-        if (repeated != null) {
-            throw parseError(repeated);
-        }
-        return tree;
     }
 
     private static RulesException parseError(String error) {
-        return new RulesException("Failed to parse ACL rules: " + error);
+        return new RulesException(PARSE_ERROR + error);
     }
 
     private void readScalar(Resource resource) throws RulesException {
-        String policy = field(tree, resource.text(), "root");
+        String policy = field(items, resource.text(), "root");
         if (policy.isEmpty()) {
             return;
         }
@@ -79,38 +88,43 @@ final class RulesReader {
         // Consul accepts a level that is not in lowercase, but ignores it. Honor a deny anyway.
         if (level == Level.DENY || policy.equals(level.text())) {
             rules.add(Rule.ofAll(resource, level));
+            mixedCase |= !policy.equals(level.text());
         } else {
             warnings.ignoredLevel(resource, policy, level);
         }
     }
 
     private void readBlocks(BlockKind kind) throws RulesException {
-        for (Object value : values(tree, kind.key())) {
-            if (value instanceof HclBlocks blocks) {
-                for (Map<String, Object> block : blocks) {
-                    for (Map.Entry<String, Object> named : block.entrySet()) {
-                        readNamed(kind, named.getKey(), named.getValue());
-                    }
+        for (HclItem item : withKey(items, kind.key())) {
+            if (item.keys().size() > 1) {
+                readNamed(kind, item.withoutFirstKey());
+            } else if (item.value() instanceof HclItem.Body body) {
+                for (HclItem named : body.items()) {
+                    readNamed(kind, named);
                 }
-            } else if (!value.equals(List.of())) {
-                throw parseError("root." + kind.key() + ": unknown slice type: " + typeName(value));
+            } else if (!item.value().equals(new HclItem.Elements(List.of()))) {
+                throw parseError("root." + kind.key() + ": unknown slice type: " + typeName(item));
             }
         }
     }
 
-    /** A value without braces is treated as a block of its own, named after its key. */
-    private void readNamed(BlockKind kind, String name, Object value) throws RulesException {
-        List<Map<String, Object>> bodies = value instanceof HclBlocks blocks ? blocks : List.of(Map.of(name, value));
-        if (!(value instanceof HclBlocks)) {
-            warnings.missingName(kind, name);
-        }
-        for (Map<String, Object> body : bodies) {
-            readBody(kind, name, body);
+    /**
+     * The first key is the name. A second key is a nested block, but Consul ignores further keys if there are three or
+     * more. A value without braces is treated as a block of its own, named after its key.
+     */
+    private void readNamed(BlockKind kind, HclItem item) throws RulesException {
+        if (item.keys().size() == 2) {
+            readBody(kind, item.key(), List.of(item.withoutFirstKey()));
+        } else if (item.value() instanceof HclItem.Body body) {
+            readBody(kind, item.key(), body.items());
+        } else {
+            warnings.missingName(kind, item.key());
+            readBody(kind, item.key(), List.of(item));
         }
     }
 
-    private void readBody(BlockKind kind, String name, Map<String, Object> body) throws RulesException {
-        for (String field : body.keySet()) {
+    private void readBody(BlockKind kind, String name, List<HclItem> body) throws RulesException {
+        for (String field : keys(body)) {
             boolean known = field.equalsIgnoreCase("policy")
                     || (kind.resource() == Resource.SERVICE && field.equalsIgnoreCase("intentions"));
             if (!known) {
@@ -125,6 +139,7 @@ final class RulesReader {
             throw new RulesException(
                     "Invalid " + kind.key() + " policy: " + kind.toGoLiteral(name, policy, intentions));
         }
+        mixedCase |= !policy.equals(level.text());
         rules.add(new Rule(kind.resource(), kind.isPrefix(), name, level));
         if (intentions.isEmpty()) {
             return;
@@ -134,6 +149,7 @@ final class RulesReader {
             throw new RulesException(
                     "Invalid " + kind.key() + " intentions policy: " + kind.toGoLiteral(name, policy, intentions));
         }
+        mixedCase |= !intentions.equals(intentionLevel.text());
         rules.add(new Rule(Resource.INTENTION, kind.isPrefix(), name, intentionLevel));
     }
 
@@ -142,31 +158,31 @@ final class RulesReader {
         return level == Level.LIST && !mayBeList ? null : level;
     }
 
-    /** Returns a field's value, or an empty string. If several keys differ only in case, the last one wins. */
-    private static String field(Map<String, Object> fields, String key, String path) throws RulesException {
+    /** Returns a field's value, or an empty string. If the key is repeated, in any case, the last value wins. */
+    private static String field(List<HclItem> fields, String key, String path) throws RulesException {
         String text = "";
-        for (Object value : values(fields, key)) {
-            if (!(value instanceof String || value instanceof Long)) {
-                throw parseError(path + "." + key + ": unknown type for string " + typeName(value));
+        for (HclItem item : withKey(fields, key)) {
+            if (!(item.value() instanceof HclItem.Text value)) {
+                throw parseError(path + "." + key + ": unknown type for string " + typeName(item));
             }
-            text = value.toString();
+            text = value.text();
         }
         return text;
     }
 
-    /** Returns the values for a key, ignoring case. */
-    private static List<Object> values(Map<String, Object> fields, String key) {
-        return fields.entrySet().stream()
-                .filter(field -> field.getKey().equalsIgnoreCase(key))
-                .map(Map.Entry::getValue)
-                .toList();
+    private static List<HclItem> withKey(List<HclItem> fields, String key) {
+        return fields.stream().filter(item -> item.key().equalsIgnoreCase(key)).toList();
     }
 
-    /** Returns the Go type name that Consul's errors use for a value. */
-    private static String typeName(Object value) {
-        return switch (value) {
-            case HclBlocks blocks -> "*ast.ObjectList";
-            case List<?> list -> "*ast.ListType";
+    private static List<String> keys(List<HclItem> fields) {
+        return fields.stream().map(HclItem::key).distinct().toList();
+    }
+
+    /** Returns the Go type name that Consul's errors use for an item's value. */
+    private static String typeName(HclItem item) {
+        return switch (item.value()) {
+            case HclItem.Body _ -> "*ast.ObjectList";
+            case HclItem.Elements _ -> "*ast.ListType";
             default -> "*ast.LiteralType";
         };
     }
