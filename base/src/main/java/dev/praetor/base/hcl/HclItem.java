@@ -35,15 +35,18 @@ public record HclItem(List<String> keys, Value value) {
 
     static List<HclItem> of(List<Node.Item> items) {
         return items.stream()
-                .map(item -> new HclItem(item.keys().stream().map(LiteralValue::text).toList(), valueOf(item.value())))
+                .map(item ->
+                        new HclItem(item.keys().stream().map(LiteralValue::text).toList(), valueOf(item.value())))
                 .toList();
     }
 
     private static Value valueOf(Node node) {
         return switch (node) {
             case Node.Braces braces -> new Body(of(braces.items()));
-            case Node.ListNode list -> new Elements(list.elements().stream().map(HclItem::valueOf).toList());
-            case Node.Literal(Token token) when token.kind() != TokenKind.FLOAT && token.kind() != TokenKind.BOOL ->
+            case Node.ListNode list ->
+                new Elements(list.elements().stream().map(HclItem::valueOf).toList());
+            case Node.Literal(Token token)
+            when token.kind() != TokenKind.FLOAT && token.kind() != TokenKind.BOOL ->
                 new Text(LiteralValue.text(token));
             default -> new OtherLiteral();
         };

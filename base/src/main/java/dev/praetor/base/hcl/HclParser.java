@@ -87,7 +87,8 @@ final class HclParser {
             keys.add(token);
             token = tokens.next();
             if (keys.size() > TokenReader.MAX_DEPTH) {
-                throw HclException.overLimit(token.position(), "more than " + TokenReader.MAX_DEPTH + " consecutive keys");
+                throw HclException.overLimit(
+                        token.position(), "more than " + TokenReader.MAX_DEPTH + " consecutive keys");
             }
         }
         Node value = switch (token.kind()) {

@@ -46,7 +46,8 @@ final class TolerantJsonParser {
         while (token.kind() == TokenKind.STRING) {
             keys.add(token);
             if (keys.size() > TokenReader.MAX_DEPTH) {
-                throw HclException.overLimit(token.position(), "more than " + TokenReader.MAX_DEPTH + " consecutive keys");
+                throw HclException.overLimit(
+                        token.position(), "more than " + TokenReader.MAX_DEPTH + " consecutive keys");
             }
             token = tokens.next();
         }

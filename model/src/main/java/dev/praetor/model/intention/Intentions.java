@@ -23,7 +23,16 @@ public final class Intentions {
             .thenComparing(Intention::sourceName)
             .thenComparing(Intention::destinationName);
 
+    private static final int EXACT_PRECEDENCE = 9;
+    private static final int WILDCARD_PRECEDENCE = 6;
+
     private Intentions() {}
+
+    /** Returns the precedence of an intention between two services or wildcards. */
+    public static int precedence(String source, String destination) {
+        int highest = destination.equals(ALL) ? WILDCARD_PRECEDENCE : EXACT_PRECEDENCE;
+        return source.equals(ALL) ? highest - 1 : highest;
+    }
 
     /** Returns the intentions in an entry. */
     public static List<Intention> of(ServiceIntentionsConfigEntry entry) {

@@ -30,6 +30,11 @@ public final class RestoreSteps {
     private final ArrayDeque<RestoreRequest> ready = new ArrayDeque<>();
     private final boolean skipIndexes;
     private final UnaryOperator<CAConfiguration> admitCa;
+    private final KeptIntentions intentions = new KeptIntentions();
+
+    /** The records that follow the snapshot's own; null until those have been read. */
+    private @Nullable ArrayDeque<byte[]> additions;
+
     private long sequence;
     private byte @Nullable [] lookahead;
     private boolean finished;
@@ -99,8 +104,15 @@ public final class RestoreSteps {
     }
 
     private byte @Nullable [] nextRecord() throws IOException {
-        byte[] record = state.next();
-        if (record == null || record[0] != RecordType.CONNECT_CA_CONFIG.number()) {
+        byte[] record = additions == null ? state.next() : null;
+        if (record == null) {
+            if (additions == null) {
+                additions = new ArrayDeque<>(intentions.additions());
+            }
+            return additions.poll();
+        }
+        intentions.observe(record);
+        if (record[0] != RecordType.CONNECT_CA_CONFIG.number()) {
             return record;
         }
         CAConfiguration saved =

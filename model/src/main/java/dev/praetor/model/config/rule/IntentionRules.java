@@ -12,6 +12,7 @@ import dev.praetor.model.config.intention.ServiceIntentionsConfigEntryBuilder;
 import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.config.intention.SourceIntentionBuilder;
 import dev.praetor.model.intention.Intention;
+import dev.praetor.model.intention.Intentions;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class IntentionRules {
 
     static final Set<String> ACTIONS = Set.of(Intention.ALLOW, Intention.DENY);
-    private static final int EXACT_PRECEDENCE = 9;
-    private static final int WILDCARD_PRECEDENCE = 6;
 
     private IntentionRules() {}
 
@@ -56,10 +55,9 @@ final class IntentionRules {
     }
 
     private static SourceIntention normalize(SourceIntention source, String destination) {
-        int highest = destination.equals(EntryValidation.ALL) ? WILDCARD_PRECEDENCE : EXACT_PRECEDENCE;
         return SourceIntentionBuilder.from(source)
                 .type(source.type().isEmpty() ? Intention.CONSUL : source.type())
-                .precedence(source.name().equals(EntryValidation.ALL) ? highest - 1 : highest)
+                .precedence(Intentions.precedence(source.name(), destination))
                 .permissions(EntryValidation.mapEach(source.permissions(), IntentionRules::normalize))
                 .build();
     }

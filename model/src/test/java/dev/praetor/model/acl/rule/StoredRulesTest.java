@@ -16,7 +16,9 @@ class StoredRulesTest {
 
     private static Level levelOfKey(RuleSet rules, String name) {
         return rules.rules().stream()
-                .filter(rule -> rule.resource() == Resource.KEY && !rule.isPrefix() && rule.name().equals(name))
+                .filter(rule -> rule.resource() == Resource.KEY
+                        && !rule.isPrefix()
+                        && rule.name().equals(name))
                 .map(Rule::level)
                 .reduce(Level::mergedWith)
                 .orElse(Level.DENY);
@@ -51,13 +53,16 @@ class StoredRulesTest {
 
     @Test
     void theLastValueOfARepeatedScalarWins() throws RulesException {
-        assertThat(RuleSet.parseStored("acl = \"write\" ACL = \"read\" acl = \"deny\"").rules())
+        assertThat(RuleSet.parseStored("acl = \"write\" ACL = \"read\" acl = \"deny\"")
+                        .rules())
                 .containsExactly(Rule.ofAll(Resource.ACL, Level.DENY));
     }
 
     @Test
     void distinguishesItsOwnLimitsFromErrorsThatConsulShares() {
-        assertThat(error("x = [" + "{ x = ".repeat(300) + "1" + " }".repeat(300) + "]").isOverLimit()).isTrue();
+        assertThat(error("x = [" + "{ x = ".repeat(300) + "1" + " }".repeat(300) + "]")
+                        .isOverLimit())
+                .isTrue();
         assertThat(error("{\"x\": ".repeat(300)).isOverLimit()).isTrue();
         assertThat(error("key \"a\" {").isOverLimit()).isFalse();
         assertThat(error("mesh = \"maybe\"").isOverLimit()).isFalse();

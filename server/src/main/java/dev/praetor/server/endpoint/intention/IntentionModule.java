@@ -31,5 +31,10 @@ public final class IntentionModule implements ServerModule {
                 IntentionMethods.CHECK,
                 new IntentionCheck(
                         context.consensus(), context.settings().connect().allowsByDefault(acl)));
+        if (context.isPrimaryDatacenter()) {
+            registry.leaderTask(
+                    "legacy_intentions",
+                    executor -> new LegacyIntentionConversion(context.consensus(), context.timers(), executor));
+        }
     }
 }
