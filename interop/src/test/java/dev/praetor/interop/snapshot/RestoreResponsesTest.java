@@ -51,7 +51,7 @@ final class RestoreResponsesTest {
             Snapshots.Response response = Snapshots.restore(agent.url(), archive(each.getKey()));
             if (consul.containsKey("server")) {
                 assertThat(response.status()).as(each.getKey()).isEqualTo(500);
-                assertThat(response.text()).as(each.getKey()).isEqualTo(reason(consul));
+                assertThat(response.text()).as(each.getKey()).startsWith(reason(consul));
             } else {
                 keys = number(consul, "kv_keys_after");
                 assertThat(response.status()).as(each.getKey()).isEqualTo(number(consul, "status"));

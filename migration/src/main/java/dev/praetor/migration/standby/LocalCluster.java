@@ -19,6 +19,7 @@ import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
+import dev.praetor.state.snapshot.UnknownData;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import dev.praetor.state.snapshot.archive.ArchiveWriter;
 import java.io.IOException;
@@ -94,7 +95,10 @@ public final class LocalCluster {
                 ca -> credentials.admitRestored(ca, CaTables.config(consensus.snapshot()));
         String id = PhaseGate.COPY_PREFIX + UUID.randomUUID();
         RestoreProposals proposals = new RestoreProposals(consensus, term);
-        return ArchiveReader.read(archive, state -> proposals.restore(new RestoreSteps(id, state, true, admitCa)))
+        return ArchiveReader.read(
+                        archive,
+                        state -> proposals.restore(
+                                new RestoreSteps(id, UnknownData.rejectAll().filter(state), true, admitCa)))
                 .meta();
     }
 

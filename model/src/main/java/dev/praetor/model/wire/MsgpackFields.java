@@ -29,6 +29,10 @@ public final class MsgpackFields {
         return names.length;
     }
 
+    String name(int index) {
+        return new String(names[index], StandardCharsets.US_ASCII);
+    }
+
     /** Maps a declaration index to a sorted index. */
     int declared(int position) {
         return declared[position];

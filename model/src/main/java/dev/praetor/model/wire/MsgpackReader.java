@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class MsgpackReader {
     private int at;
     private int depth;
     private Frame[] frames = new Frame[4];
+    private @Nullable Consumer<String> unknownFields;
 
     /**
      * A struct being read: its fields, the number of members left, whether it is encoded as an array, and the next
@@ -88,6 +90,18 @@ public final class MsgpackReader {
      */
     public static <T> T decode(byte[] input, Codec<T> codec) {
         return new MsgpackReader(input).value(codec, codec.zero());
+    }
+
+    /**
+     * Reports each unknown field that is skipped although it has a value other than Go's zero value, also in {@link
+     * #nested} readers.
+     *
+     * @param listener receives the field's path from the outermost struct, such as {@code Service.Proxy.Mode}, without
+     *     list positions and map keys. The last name comes from the input, and may be long
+     */
+    public MsgpackReader reportingUnknownFields(Consumer<String> listener) {
+        unknownFields = listener;
+        return this;
     }
 
     /** Where the next value begins. */
@@ -142,7 +156,7 @@ public final class MsgpackReader {
                 if (frame.position < frame.fields.count()) {
                     return frame.fields.declared(frame.position++);
                 }
-                skip();
+                skipUnknown(at, at);
                 continue;
             }
             int size = rawLength(readByte());
@@ -153,10 +167,35 @@ public final class MsgpackReader {
                 frame.position = found + 1;
                 return found;
             }
-            skip();
+            skipUnknown(from, at);
         }
+        frame.position = 0;
         depth--;
         return -1;
+    }
+
+    /** Skips the value of the unknown key that the input has in this range. */
+    private void skipUnknown(int keyFrom, int keyTo) {
+        int from = at;
+        skip();
+        if (unknownFields != null && !EmptyValues.isEmpty(input, from, at)) {
+            unknownFields.accept(path(depth - 1) + GoUtf8.decode(input, keyFrom, keyTo));
+        }
+    }
+
+    /** Returns the fields that are being read down to a depth, each followed by a dot. */
+    private String path(int maxDepth) {
+        StringBuilder path = new StringBuilder();
+        for (int level = 1; level <= maxDepth && level < frames.length; level++) {
+            Frame frame = frames[level];
+            // A list or map has no frame, or that of a struct that has ended.
+            if (frame != null && frame.position > 0) {
+                int field = frame.position - 1;
+                path.append(frame.fields.name(frame.keyless ? frame.fields.declared(field) : field))
+                        .append('.');
+            }
+        }
+        return path.toString();
     }
 
     public String string() {
@@ -459,7 +498,9 @@ public final class MsgpackReader {
 
     /** Returns a reader for a value written by {@link MsgpackWriter#nested}. */
     public MsgpackReader nested() {
-        return new MsgpackReader(rawString().array(), budget);
+        MsgpackReader inner = new MsgpackReader(rawString().array(), budget);
+        Consumer<String> listener = unknownFields;
+        return listener == null ? inner : inner.reportingUnknownFields(field -> listener.accept(path(depth) + field));
     }
 
     /** Consumes the next value if it is nil, and returns whether it was. */
@@ -479,7 +520,7 @@ public final class MsgpackReader {
     }
 
     /** Skips one header and its payload, and returns the number of nested values that follow. */
-    private long skipOne() {
+    long skipOne() {
         int type = readByte();
         if (isMap(type)) {
             return 2L * mapCount(type);
@@ -528,7 +569,7 @@ public final class MsgpackReader {
         }
     }
 
-    private static boolean isMap(int type) {
+    static boolean isMap(int type) {
         return (type & 0xf0) == 0x80 || type == 0xde || type == 0xdf;
     }
 

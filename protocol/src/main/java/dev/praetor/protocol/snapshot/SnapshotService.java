@@ -1,8 +1,10 @@
 package dev.praetor.protocol.snapshot;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.snapshot.SkippedData;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import java.io.InputStream;
+import java.util.List;
 
 /**
  * Saves and restores snapshots of the whole state (wire-rpc.md section 8). A request may be handled locally or
@@ -22,8 +24,10 @@ public interface SnapshotService {
      */
     Reply<Restored> restore(SnapshotRequest request, InputStream archive);
 
-    /** The state was replaced. */
-    enum Restored {
-        DONE
-    }
+    /**
+     * The state was replaced.
+     *
+     * @param skipped the snapshot's data that Praetor does not know, and dropped
+     */
+    record Restored(List<SkippedData> skipped) {}
 }

@@ -5,6 +5,7 @@ import dev.praetor.consensus.Member;
 import dev.praetor.model.snapshot.RaftServer;
 import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.state.snapshot.StateCheck;
+import dev.praetor.state.snapshot.UnknownData;
 import dev.praetor.state.snapshot.archive.ArchiveException;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import dev.praetor.state.snapshot.format.StateException;
@@ -41,17 +42,19 @@ final class IncomingSnapshot implements AutoCloseable {
     /**
      * Receives and validates a whole snapshot.
      *
+     * @param unknown decides on the data that Praetor does not know, and counts it
      * @throws ArchiveException with Consul's message if the snapshot cannot be restored
      * @throws IOException if the source or the disk fails
      */
-    static IncomingSnapshot receive(InputStream source, SnapshotSettings settings) throws IOException {
+    static IncomingSnapshot receive(InputStream source, SnapshotSettings settings, UnknownData unknown)
+            throws IOException {
         Path file = newFile(settings.directory());
         try {
             StateProblem problem = new StateProblem();
             ArchiveReader.Contents contents;
             try (OutputStream copy = Files.newOutputStream(file);
                     InputStream copied = new TeeInputStream(source, copy, file.toFile(), settings.minFreeBytes())) {
-                contents = ArchiveReader.read(copied, problem::check);
+                contents = ArchiveReader.read(copied, state -> problem.check(unknown.filter(state)));
             }
             validate(contents, problem, settings);
             return new IncomingSnapshot(file, contents.meta());
@@ -107,7 +110,9 @@ final class IncomingSnapshot implements AutoCloseable {
     /** Reads the state again from the file. */
     void read(ArchiveReader.StateConsumer consumer) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
-            ArchiveReader.read(in, consumer);
+            // Any unknown data that is still there was accepted when the snapshot was received.
+            ArchiveReader.read(
+                    in, state -> consumer.accept(UnknownData.forRestore(true).filter(state)));
         }
     }
 

@@ -19,6 +19,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
+import dev.praetor.state.snapshot.UnknownData;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
@@ -119,7 +120,8 @@ public final class LocalSnapshots implements SnapshotService {
         return term().then(term -> {
             PendingReply<Restored> reply = new PendingReply<>();
             Author author = Authors.ofSecret(request.token(), request.origin(), consensus.snapshot());
-            threads.execute(() -> restore(archive, new RestoreProposals(consensus, term, author), reply));
+            threads.execute(() ->
+                    restore(archive, request.skipsUnknown(), new RestoreProposals(consensus, term, author), reply));
             return reply;
         });
     }
@@ -131,10 +133,12 @@ public final class LocalSnapshots implements SnapshotService {
                 : Reply.failed(new NotLeaderException("node is not the leader"));
     }
 
-    private void restore(InputStream archive, RestoreProposals proposals, PendingReply<Restored> reply) {
+    private void restore(
+            InputStream archive, boolean skipUnknown, RestoreProposals proposals, PendingReply<Restored> reply) {
+        UnknownData unknown = UnknownData.forRestore(skipUnknown);
         try (archive) {
             LOG.info("restoring a snapshot");
-            try (IncomingSnapshot incoming = IncomingSnapshot.receive(archive, settings)) {
+            try (IncomingSnapshot incoming = IncomingSnapshot.receive(archive, settings, unknown)) {
                 propose(incoming, proposals);
             }
         } catch (IOException | RuntimeException rejected) {
@@ -145,8 +149,13 @@ public final class LocalSnapshots implements SnapshotService {
             return;
         }
         LOG.info("restored snapshot");
+        if (!unknown.skipped().isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue("data", UnknownData.describe(unknown.skipped()))
+                    .log("the restore dropped data that Praetor does not know");
+        }
         // Respond only after the leader tasks have restarted for the new state.
-        leaderExecutor.execute(() -> reply.succeed(Restored.DONE));
+        leaderExecutor.execute(() -> reply.succeed(new Restored(unknown.skipped())));
     }
 
     private void propose(IncomingSnapshot incoming, RestoreProposals proposals) throws IOException {

@@ -1,5 +1,6 @@
 package dev.praetor.server.snapshot;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
@@ -66,8 +67,8 @@ record RemoteSnapshots(ServerLinks.SnapshotDialer dialer, Executor threads) {
                 SnapshotMessages.writeRequest(exchange, request, SnapshotRequest.RESTORE);
                 exchange.output().flush();
                 send(archive, exchange);
-                SnapshotMessages.readResponse(exchange);
-                reply.succeed(SnapshotService.Restored.DONE);
+                reply.succeed(new SnapshotService.Restored(Lists.orEmpty(
+                        SnapshotMessages.readWholeResponse(exchange).skipped())));
             } catch (IOException | RuntimeException failure) {
                 reply.fail(rejection(failure));
             }

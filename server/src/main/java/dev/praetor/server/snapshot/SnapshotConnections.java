@@ -52,8 +52,11 @@ public final class SnapshotConnections implements SnapshotRpcHandler {
         WriteOrigin origin =
                 origins.verify(request.origin(), exchange.origin().address().getAddress());
         switch (await(service.restore(request.from(origin), exchange.input()))) {
-            case Outcome.Success<SnapshotService.Restored> done ->
-                SnapshotMessages.writeResponse(exchange, new SnapshotResponse("", QueryMetaCodec.ZERO));
+            case Outcome.Success<SnapshotService.Restored>(SnapshotService.Restored done) ->
+                SnapshotMessages.writeResponse(
+                        exchange,
+                        new SnapshotResponse(
+                                "", QueryMetaCodec.ZERO, done.skipped().isEmpty() ? null : done.skipped()));
             case Outcome.Failure<SnapshotService.Restored>(Throwable cause) ->
                 reject(exchange, String.valueOf(cause.getMessage()));
         }

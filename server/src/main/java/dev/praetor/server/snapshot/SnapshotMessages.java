@@ -2,6 +2,7 @@ package dev.praetor.server.snapshot;
 
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.model.snapshot.SnapshotRequestBuilder;
 import dev.praetor.model.snapshot.SnapshotRequestCodec;
 import dev.praetor.model.snapshot.SnapshotResponse;
 import dev.praetor.model.snapshot.SnapshotResponseCodec;
@@ -27,15 +28,7 @@ public final class SnapshotMessages {
     public static void writeRequest(SnapshotExchange exchange, SnapshotRequest request, int operation)
             throws IOException {
         MsgpackWriter out = new MsgpackWriter();
-        out.value(
-                new SnapshotRequest(
-                        request.datacenter(),
-                        request.token(),
-                        request.allowStale(),
-                        operation,
-                        request.client(),
-                        request.node()),
-                SnapshotRequestCodec.INSTANCE);
+        out.value(SnapshotRequestBuilder.from(request).op(operation).build(), SnapshotRequestCodec.INSTANCE);
         exchange.output().write(out.toByteArray());
     }
 
@@ -45,6 +38,10 @@ public final class SnapshotMessages {
      * @throws RpcException with the server's message if it rejected the request
      */
     public static QueryMeta readResponse(SnapshotExchange exchange) throws IOException {
+        return readWholeResponse(exchange).meta();
+    }
+
+    static SnapshotResponse readWholeResponse(SnapshotExchange exchange) throws IOException {
         SnapshotResponse response;
         try {
             response = new MsgpackReader(exchange.readValue(MAX_BYTES))
@@ -55,7 +52,7 @@ public final class SnapshotMessages {
         if (!response.error().isEmpty()) {
             throw RpcException.received(response.error());
         }
-        return response.meta();
+        return response;
     }
 
     /** Reads a request. */

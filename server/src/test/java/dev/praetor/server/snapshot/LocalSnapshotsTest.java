@@ -19,6 +19,8 @@ import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.snapshot.SkippedData;
+import dev.praetor.model.snapshot.SnapshotMetaBuilder;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.settings.ConnectSettings;
@@ -37,6 +39,8 @@ import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.snapshot.StateStreamWriter;
+import dev.praetor.state.snapshot.archive.ArchiveWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -45,6 +49,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -211,6 +216,28 @@ class LocalSnapshotsTest {
         assertThat(keys()).isEqualTo("kept=2 ");
         assertThat(replaced).hasValue(0);
         assertThat(temporaryFiles()).isZero();
+    }
+
+    @Test
+    void skipsUnknownRecordsOnlyOnRequest() throws Exception {
+        put("kept", "1");
+        ByteArrayOutputStream state = new ByteArrayOutputStream();
+        StateStreamWriter.write(consensus.snapshot(), state);
+        state.write(new byte[] {50, (byte) 0x80, 50, (byte) 0x80});
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        ArchiveWriter.write(
+                new SnapshotMetaBuilder().version(1).size(state.size()).build(),
+                state::writeTo,
+                Instant.EPOCH,
+                archive);
+        put("kept", "2");
+
+        assertRejected(archive.toByteArray(), "record type 50 (2). To drop it, restore with -skip-unknown");
+        assertThat(keys()).isEqualTo("kept=2 ");
+        SnapshotService.Restored restored = await(
+                snapshots.restore(RESTORE.skippingUnknown(true), new ByteArrayInputStream(archive.toByteArray())));
+        assertThat(restored.skipped()).containsExactly(new SkippedData("record type 50", 2));
+        assertThat(keys()).isEqualTo("kept=1 ");
     }
 
     private void assertRejected(byte[] archive, String message) {

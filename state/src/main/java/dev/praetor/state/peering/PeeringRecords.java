@@ -27,10 +27,10 @@ record PeeringRecords<R>(
         Table<R> table, RecordType type, Function<R, MessageWriter> encoder, Function<ProtoFields, R> decoder)
         implements RecordFormat {
 
-    static final RecordFormat PEERINGS = new PeeringRecords<Peering>(
+    static final PeeringRecords<Peering> PEERINGS = new PeeringRecords<Peering>(
             PeeringTables.PEERINGS, RecordType.PEERING, PeeringRecords::encodePeering, PeeringRecords::decodePeering);
 
-    static final RecordFormat BUNDLES = new PeeringRecords<TrustBundle>(
+    static final PeeringRecords<TrustBundle> BUNDLES = new PeeringRecords<TrustBundle>(
             PeeringTables.BUNDLES,
             RecordType.PEERING_TRUST_BUNDLE,
             bundle -> new MessageWriter()
@@ -42,7 +42,7 @@ record PeeringRecords<R>(
                     .number(7, bundle.modifyIndex()),
             in -> new TrustBundle(in.string(1), in.string(2), in.strings(4), in.string(5), in.number(6), in.number(7)));
 
-    static final RecordFormat SECRETS = new PeeringRecords<PeeringSecrets>(
+    static final PeeringRecords<PeeringSecrets> SECRETS = new PeeringRecords<PeeringSecrets>(
             PeeringTables.SECRETS,
             RecordType.PEERING_SECRET,
             secrets -> new MessageWriter()
@@ -108,16 +108,14 @@ record PeeringRecords<R>(
         Map<String, String> meta = new TreeMap<>();
         in.messages(5).forEach(entry -> meta.put(entry.string(1), entry.string(2)));
         long deletedAt = Math.min(in.message(4).number(1), Integer.MAX_VALUE * 100L);
+        long deletedAtNanos = Math.clamp(in.message(4).number(2), 0L, 999_999_999L);
         ProtoFields remote = in.message(17);
         Locality locality =
                 new Locality(remote.message(3).string(1), remote.message(3).string(2));
         return new Peering(
                 in.string(1),
                 in.string(2),
-                deletedAt <= 0
-                        ? null
-                        : Instant.ofEpochSecond(
-                                deletedAt, Math.clamp(in.message(4).number(2), 0L, 999_999_999L)),
+                deletedAt <= 0 ? null : Instant.ofEpochSecond(deletedAt, deletedAtNanos),
                 meta.isEmpty() ? null : Collections.unmodifiableMap(meta),
                 Peering.stateName(in.number(6)),
                 in.string(7),

@@ -9,13 +9,24 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up the fields of a snapshot record by number. The last value of a singular field applies. Immutable. */
+/**
+ * Looks up the fields of a snapshot record by number, and remembers which were requested. The last value of a singular
+ * field applies. Not thread-safe.
+ */
 final class ProtoFields {
 
     private final Map<Integer, Long> numbers = new HashMap<>();
     private final Map<Integer, List<byte[]>> delimited = new HashMap<>();
+    private final Map<Integer, List<ProtoFields>> nested = new TreeMap<>();
+
+    /** The fields with a value other than their default that nobody has requested. */
+    private final Set<Integer> unread = new TreeSet<>();
 
     /**
      * @throws MsgpackException if the message is malformed
@@ -24,10 +35,18 @@ final class ProtoFields {
         MessageReader in = MessageReader.unmetered(message);
         try {
             for (int field = in.next(); field != 0; field = in.next()) {
+                boolean empty = false;
                 if (in.wireType() == WireType.VARINT) {
-                    numbers.put(field, in.number());
+                    long number = in.number();
+                    numbers.put(field, number);
+                    empty = number == 0;
                 } else if (in.wireType() == WireType.LENGTH) {
-                    delimited.computeIfAbsent(field, _ -> new ArrayList<>()).add(in.bytes());
+                    byte[] bytes = in.bytes();
+                    delimited.computeIfAbsent(field, _ -> new ArrayList<>()).add(bytes);
+                    empty = bytes.length == 0;
+                }
+                if (!empty) {
+                    unread.add(field);
                 }
             }
         } catch (BadMessageException malformed) {
@@ -35,7 +54,15 @@ final class ProtoFields {
         }
     }
 
+    /** Passes on the numbers of the non-empty fields that were not requested, as paths such as {@code 17.4}. */
+    void forEachUnread(Consumer<String> action) {
+        unread.forEach(field -> action.accept(field.toString()));
+        nested.forEach((field, messages) ->
+                messages.forEach(message -> message.forEachUnread(path -> action.accept(field + "." + path))));
+    }
+
     long number(int field) {
+        unread.remove(field);
         return numbers.getOrDefault(field, 0L);
     }
 
@@ -47,6 +74,7 @@ final class ProtoFields {
     /** Returns the values of a repeated field, or null if there are none. */
     @Nullable
     List<String> strings(int field) {
+        unread.remove(field);
         List<byte[]> all = delimited.get(field);
         return all == null
                 ? null
@@ -61,8 +89,11 @@ final class ProtoFields {
     }
 
     List<ProtoFields> messages(int field) {
-        return delimited.getOrDefault(field, List.of()).stream()
-                .map(ProtoFields::new)
-                .toList();
+        unread.remove(field);
+        return nested.computeIfAbsent(
+                field,
+                _ -> delimited.getOrDefault(field, List.of()).stream()
+                        .map(ProtoFields::new)
+                        .toList());
     }
 }

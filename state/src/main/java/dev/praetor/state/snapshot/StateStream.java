@@ -30,6 +30,7 @@ public final class StateStream {
     private int end;
     private byte[] record = new byte[1024];
     private int length;
+    private boolean allowsUnknownTypes;
 
     /** Creates a stream that rejects record types that cannot be restored. */
     public StateStream(InputStream in) {
@@ -44,6 +45,13 @@ public final class StateStream {
     public StateStream(InputStream in, @Nullable IntFunction<String> names) {
         this.in = in;
         this.names = names;
+    }
+
+    /** Creates a stream that also returns the records of types that a newer release may have added. */
+    static StateStream withUnknownTypes(InputStream in) {
+        StateStream stream = new StateStream(in);
+        stream.allowsUnknownTypes = true;
+        return stream;
     }
 
     /**
@@ -78,7 +86,9 @@ public final class StateStream {
         }
         int type = readByte();
         if (names == null) {
-            RecordType.of(type);
+            if (!allowsUnknownTypes || !RecordType.isUnknown(type)) {
+                RecordType.of(type);
+            }
             readValue();
         } else {
             readValueForInspection(type, names);

@@ -16,6 +16,7 @@ import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.state.snapshot.StateCheck;
+import dev.praetor.state.snapshot.UnknownData;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import java.io.IOException;
 import java.util.List;
@@ -119,7 +120,10 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
             long size = StreamedDownload.read(
                             agent,
                             new Target("/v1/snapshot"),
-                            archive -> ArchiveReader.read(progress.counting(archive), StateCheck::check))
+                            archive -> ArchiveReader.read(
+                                    progress.counting(archive),
+                                    state -> StateCheck.check(
+                                            UnknownData.rejectAll().filter(state))))
                     .stateSize();
             return Finding.ok(
                     "snapshot",

@@ -1,13 +1,17 @@
 package dev.praetor.cli.command.snapshot;
 
+import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Progress;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.snapshot.SkippedDataCodec;
+import dev.praetor.model.wire.Codecs;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +20,18 @@ import java.util.List;
 /** {@code snapshot restore}: uploads a snapshot, which replaces the cluster state. */
 public final class SnapshotRestoreCommand implements Command {
 
-    private final ScopedRequests requests = ScopedRequests.forDatacenter(new FlagSet());
+    private static final String SKIP_UNKNOWN = "skip-unknown";
+
+    private final FlagSet flags = new FlagSet();
+    private final Setting<Boolean> skipUnknown = flags.bool(
+            SKIP_UNKNOWN,
+            "Drops and lists the record types, config entry kinds and config entry fields that Praetor does not "
+                    + "know, instead of rejecting the snapshot. A dropped field can change routes or permissions.");
+    private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
+
+    public SnapshotRestoreCommand() {
+        flags.extensions(SKIP_UNKNOWN);
+    }
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -25,12 +40,21 @@ public final class SnapshotRestoreCommand implements Command {
         ConsulClient client = requests.connect(terminal);
         try (InputStream archive = SnapshotInputFile.open(file)) {
             Target target = requests.target(SnapshotSaveCommand.PATH, terminal);
+            if (skipUnknown.get()) {
+                target = target.with(SKIP_UNKNOWN, "true");
+            }
+            AgentResponse response;
             // A pipe has no length.
             long size = new File(file).length();
             try (Progress progress = Progress.start(terminal, done -> status(done, size))) {
-                client.put(target, progress.counting(archive)).requireSuccess();
+                response = client.put(target, progress.counting(archive)).requireSuccess();
             }
             terminal.out().println("Restored snapshot");
+            // Consul and older agents ignore the parameter, and send no body.
+            if (skipUnknown.get() && response.body().length > 0) {
+                response.decode(Codecs.list(SkippedDataCodec.INSTANCE))
+                        .forEach(data -> terminal.out().println("Skipped " + data.describe()));
+            }
             return 0;
         } catch (ClientException e) {
             terminal.error().println("Error restoring snapshot: " + e.getMessage());

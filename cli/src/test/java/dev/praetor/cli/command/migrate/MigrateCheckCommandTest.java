@@ -137,6 +137,13 @@ final class MigrateCheckCommandTest {
     }
 
     @Test
+    void failsForAFieldThatPraetorWouldLose() throws IOException {
+        serveSnapshot("80" + "0281a34e657701");
+
+        assertThat(check(2)).containsPattern("fail +snapshot .*field New of KVS");
+    }
+
+    @Test
     void validatesTheConfiguration(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("a.hcl"), "bind_addr = \"127.0.0.1\" data_dir = \"" + directory + "\"");
         assertThat(check(0, "-config-dir=" + directory)).contains("ok    config");

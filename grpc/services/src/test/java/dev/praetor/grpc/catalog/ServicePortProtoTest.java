@@ -19,7 +19,8 @@ final class ServicePortProtoTest {
     @ParameterizedTest
     @ValueSource(strings = {CONSUL, EARLIER_PRAETOR})
     void readsBothLayouts(String hex) {
-        assertThat(CatalogProto.SERVICE_PORT.decode(HexFormat.of().parseHex(hex))).isEqualTo(PORT);
+        assertThat(CatalogProto.SERVICE_PORT.decode(HexFormat.of().parseHex(hex)))
+                .isEqualTo(PORT);
     }
 
     @Test

@@ -71,7 +71,8 @@ final class RecordCodec {
             throw new IllegalArgumentException("cannot access " + type, cause);
         }
         aliases = table.formerNumbers().entrySet().stream()
-                .map(former -> new Alias(rows.get(former.getKey()).field().withNumber(former.getValue()), former.getKey()))
+                .map(former ->
+                        new Alias(rows.get(former.getKey()).field().withNumber(former.getValue()), former.getKey()))
                 .toArray(Alias[]::new);
         String size = table.sizeComponent();
         sizeComponent = size == null ? -1 : indexOf(type, components, size, int.class);

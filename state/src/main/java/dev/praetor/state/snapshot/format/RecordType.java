@@ -80,6 +80,16 @@ public enum RecordType {
         throw new StateException(
                 number >= ENTERPRISE
                         ? "msg type <" + number + "> is a Consul Enterprise log entry. Consul CE cannot restore it"
-                        : "Unrecognized msg type " + number);
+                        : unrecognized(number));
+    }
+
+    /** Returns whether a type is neither listed here nor one of Consul Enterprise, and so may be a newer release's. */
+    public static boolean isUnknown(int number) {
+        return number < ENTERPRISE && BY_NUMBER[number] == null;
+    }
+
+    /** Returns Consul's message for an unknown type. */
+    public static String unrecognized(int number) {
+        return "Unrecognized msg type " + number;
     }
 }

@@ -12,18 +12,23 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.snapshot.SkippedData;
+import dev.praetor.model.snapshot.SkippedDataCodec;
 import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Saves and restores snapshots (http-api.md rows 109 and 110). Only the datacenter, token and {@code stale} parameters
- * apply; others are ignored even if malformed.
+ * Saves and restores snapshots (http-api.md rows 109 and 110). Only the datacenter, token, {@code stale} and
+ * {@code skip-unknown} parameters apply; others are ignored even if malformed.
  */
 public final class SnapshotEndpoint implements Handler {
 
+    private static final String SKIP_UNKNOWN = "skip-unknown";
     private static final String GZIP = "application/x-gzip";
     /** The content type of Consul's empty restore response. */
     private static final String NO_TYPE = "application/octet-stream";
@@ -42,8 +47,9 @@ public final class SnapshotEndpoint implements Handler {
                 .produces("application/x-gzip")
                 .handler(new SnapshotEndpoint(api, snapshots));
         routes.put("/v1/snapshot", "Restore a snapshot")
-                .query(DATACENTER)
+                .query(DATACENTER, SKIP_UNKNOWN)
                 .body(byte[].class)
+                .returns(SkippedData[].class)
                 .streamsBody()
                 .handler(new SnapshotEndpoint(api, snapshots));
     }
@@ -69,12 +75,16 @@ public final class SnapshotEndpoint implements Handler {
     }
 
     private Reply<Response> restore(Request request) {
+        boolean skipUnknown = request.parameters().has(SKIP_UNKNOWN);
         return snapshots
                 .restore(
                         request(request, SnapshotRequest.RESTORE)
+                                .skippingUnknown(skipUnknown)
                                 .from(parameters.caller(request).client()),
                         request.bodyStream())
-                .map(restored -> new Response(200, NO_TYPE, List.of(), Body.EMPTY));
+                .map(restored -> skipUnknown
+                        ? Response.json(JsonWriter.encode(restored.skipped(), Codecs.list(SkippedDataCodec.INSTANCE)))
+                        : new Response(200, NO_TYPE, List.of(), Body.EMPTY));
     }
 
     private SnapshotRequest request(Request request, int operation) {
