@@ -184,6 +184,7 @@ record ServerCore(
             gossip.advertiseCluster(agent.nodeId);
         }
         raft.onCluster(gossip::advertiseCluster);
+        new TakeoverTag(raft, gossip, agent.timers).start();
         raft.onLeadership(new LeadershipTelemetry(agent.metrics));
         new ServerTelemetry(
                 agent.metrics, agent.config.node().datacenter(), gossip.pools().lan(), node);

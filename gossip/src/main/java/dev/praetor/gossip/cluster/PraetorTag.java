@@ -43,6 +43,7 @@ public final class PraetorTag {
         visible.remove(BUILD_TAG);
         visible.remove(CapacityTag.TAG);
         visible.remove(EnrollmentTag.TAG);
+        visible.remove(EstablishedTag.TAG);
         visible.remove(RaftClusters.TAG);
         return visible;
     }

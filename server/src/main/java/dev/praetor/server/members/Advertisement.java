@@ -1,14 +1,19 @@
 package dev.praetor.server.members;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.time.Clock;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.gossip.cluster.EstablishedTag;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.gossip.cluster.RaftClusters;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +28,11 @@ import org.slf4j.LoggerFactory;
  * role until the last foreign server has left. This does not work in the WAN pool, where Consul ignores updates from
  * non-servers and would keep showing the old entry, so there the server leaves and rejoins later.
  *
+ * <p>That protects a running Consul from a new Praetor. It must not let one retired Consul server hide a running
+ * Praetor from its agents, so an <em>established</em> cluster ignores foreign servers. A cluster is established if it
+ * has taken over from Consul, or if it had been serving client agents before the foreign server appeared. Its servers
+ * then set the {@link EstablishedTag}, from which new and restarted servers learn it.
+ *
  * <p>Thread-safe, because each pool calls this from its own thread.
  */
 public final class Advertisement implements PoolListener {
@@ -31,6 +41,9 @@ public final class Advertisement implements PoolListener {
 
     /** A role that Consul treats as neither server nor client, so its leader skips the member. */
     private static final String RESERVED_ROLE = "praetor-reserved";
+
+    /** When two pools merge, a server may learn of Consul's client agents a little before Consul's servers. */
+    private static final Duration ESTABLISHED_AFTER = Duration.ofSeconds(30);
 
     /** The pools in which the server advertises itself. Called with the lock held; must not block. */
     public interface PoolControl {
@@ -48,6 +61,7 @@ public final class Advertisement implements PoolListener {
     private final String datacenter;
     private final PoolControl pools;
     private final boolean besideConsul;
+    private final Clock clock;
 
     @GuardedBy("this")
     private Map<String, String> tags;
@@ -61,14 +75,22 @@ public final class Advertisement implements PoolListener {
     @GuardedBy("this")
     private boolean noForeignServers = true;
 
+    @GuardedBy("this")
+    private boolean hidden;
+
+    /** When the first client agent joined while no foreign server was present. */
+    @GuardedBy("this")
+    private OptionalLong servingSince = OptionalLong.empty();
+
     /**
      * Does not update the pools yet.
      *
      * @param tags the LAN tags to use while advertising as a server
      * @param willJoin whether the server is about to join others, and so starts with the reserved role
      */
-    public Advertisement(String datacenter, Map<String, String> tags, PoolControl pools, boolean willJoin) {
-        this(datacenter, tags, pools, willJoin, false);
+    public Advertisement(
+            String datacenter, Map<String, String> tags, PoolControl pools, boolean willJoin, Clock clock) {
+        this(datacenter, tags, pools, willJoin, clock, false);
     }
 
     /** Creates the advertisement of a server that migrates from Consul, and so never hides from its servers. */
@@ -76,11 +98,17 @@ public final class Advertisement implements PoolListener {
         Map<String, String> own = new TreeMap<>(tags);
         // Consul does not add a second server in bootstrap mode as a peer.
         own.remove("bootstrap");
-        return new Advertisement(datacenter, own, pools, false, true);
+        return new Advertisement(datacenter, own, pools, false, Clock.SYSTEM, true);
     }
 
     private Advertisement(
-            String datacenter, Map<String, String> tags, PoolControl pools, boolean willJoin, boolean besideConsul) {
+            String datacenter,
+            Map<String, String> tags,
+            PoolControl pools,
+            boolean willJoin,
+            Clock clock,
+            boolean besideConsul) {
+        this.clock = clock;
         this.besideConsul = besideConsul;
         this.datacenter = datacenter;
         this.tags = PraetorTag.addTo(tags);
@@ -116,6 +144,14 @@ public final class Advertisement implements PoolListener {
         if (tags.getOrDefault(tag, "").equals(value)) {
             return;
         }
+        putTag(tag, value);
+        if (tag.equals(EstablishedTag.TAG)) {
+            refresh();
+        }
+    }
+
+    @GuardedBy("this")
+    private void putTag(String tag, String value) {
         Map<String, String> changed = new TreeMap<>(tags);
         changed.compute(tag, (_, _) -> value.isEmpty() ? null : value);
         tags = changed;
@@ -128,31 +164,66 @@ public final class Advertisement implements PoolListener {
         if (!noForeignServers || event.member().tag("role").equals(Pools.SERVER_ROLE)) {
             refresh();
         }
+        if (noForeignServers
+                && servingSince.isEmpty()
+                && event.member().tag("role").equals("node")) {
+            servingSince = OptionalLong.of(clock.nanoTime());
+        }
     }
 
     @GuardedBy("this")
     private void refresh() {
-        List<ServerMember> foreign = besideConsul ? List.of() : ForeignServers.among(pools.members(), datacenter);
-        boolean hadNoForeignServers = noForeignServers;
+        List<Member> members = besideConsul ? List.of() : pools.members();
+        List<ServerMember> foreign = ForeignServers.among(members, datacenter);
+        boolean appeared = noForeignServers && !foreign.isEmpty();
         noForeignServers = foreign.isEmpty();
-        if (!noForeignServers && hadNoForeignServers) {
-            ServerMember server = foreign.getFirst();
-            LOG.atError()
-                    .addKeyValue("server", server.name())
-                    .addKeyValue("address", server.raftAddress())
-                    .addKeyValue("datacenter", datacenter)
-                    .log("found a non-Praetor server in this datacenter: this server will not bootstrap, add Raft"
-                            + " peers or advertise itself as a server until that server leaves; run Praetor in a"
-                            + " separate datacenter or cluster and move the data with a snapshot, or set"
-                            + " migration.from_consul");
+        if (!noForeignServers && !isEstablished()) {
+            if (hasBeenServing() || ForeignServers.areIgnored(members, datacenter)) {
+                putTag(EstablishedTag.TAG, EstablishedTag.VALUE);
+            }
+            servingSince = OptionalLong.empty();
         }
-        if (noForeignServers && !hadNoForeignServers) {
-            LOG.info("the last non-Praetor server has left; advertising this server again");
+        if (appeared) {
+            logForeign(foreign.getFirst());
         }
-        advertise(noForeignServers && joinAttempted);
-        if (noForeignServers != hadNoForeignServers) {
-            pools.setWanPresence(noForeignServers);
+        boolean wasHidden = hidden;
+        hidden = !noForeignServers && !isEstablished();
+        if (wasHidden && !hidden) {
+            LOG.info(
+                    noForeignServers
+                            ? "the last non-Praetor server has left; advertising this server again"
+                            : "this cluster is established; advertising this server despite a non-Praetor server");
         }
+        advertise(!hidden && joinAttempted);
+        if (hidden != wasHidden) {
+            pools.setWanPresence(!hidden);
+        }
+    }
+
+    @GuardedBy("this")
+    private boolean isEstablished() {
+        return tags.containsKey(EstablishedTag.TAG);
+    }
+
+    @GuardedBy("this")
+    private boolean hasBeenServing() {
+        return tags.containsKey(RaftClusters.TAG)
+                && servingSince.isPresent()
+                && clock.nanoTime() - servingSince.getAsLong() >= ESTABLISHED_AFTER.toNanos();
+    }
+
+    @GuardedBy("this")
+    private void logForeign(ServerMember server) {
+        String consequence = isEstablished()
+                ? "this cluster ignores it, but agents may send it requests; stop it, and run praetor force-leave"
+                : "this server will not bootstrap, add Raft peers or advertise itself as a server until that server"
+                        + " leaves; run Praetor in a separate datacenter or cluster and move the data with a snapshot,"
+                        + " or set migration.from_consul";
+        LOG.atError()
+                .addKeyValue("server", server.name())
+                .addKeyValue("address", server.raftAddress())
+                .addKeyValue("datacenter", datacenter)
+                .log("found a non-Praetor server in this datacenter: " + consequence);
     }
 
     @GuardedBy("this")

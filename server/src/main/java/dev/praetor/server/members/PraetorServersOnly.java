@@ -1,12 +1,13 @@
 package dev.praetor.server.members;
 
+import dev.praetor.gossip.Member;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import java.util.List;
 
 /**
  * Accepts only Praetor servers as Raft peers, and none while a real Consul server is in the datacenter
- * (docs/decisions.md, "A Praetor agent says so in gossip").
+ * (docs/decisions.md, "A Praetor agent says so in gossip"), unless the cluster is established.
  *
  * @param datacenter the local datacenter
  */
@@ -17,8 +18,9 @@ public record PraetorServersOnly(Pools pools, String datacenter) implements Serv
         if (!PraetorTag.isSet(server.member())) {
             return "it is not a Praetor server";
         }
-        List<ServerMember> foreign = ForeignServers.among(pools.members(), datacenter);
-        return foreign.isEmpty()
+        List<Member> members = pools.members();
+        List<ServerMember> foreign = ForeignServers.among(members, datacenter);
+        return foreign.isEmpty() || ForeignServers.areIgnored(members, datacenter)
                 ? ""
                 : "server " + foreign.getFirst().name() + " of this datacenter is not a Praetor server";
     }

@@ -2,14 +2,21 @@ package dev.praetor.server.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.time.ManualClock;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.EstablishedTag;
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.gossip.cluster.RaftClusters;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Advertising a server alongside non-Praetor servers (ARCHITECTURE.md section 8). */
 class AdvertisementTest {
@@ -18,6 +25,8 @@ class AdvertisementTest {
     private final List<Map<String, String>> lanUpdates = new ArrayList<>();
 
     private final List<Boolean> wan = new ArrayList<>();
+
+    private final ManualClock clock = new ManualClock();
 
     private Advertisement advertisement(boolean joins) {
         Map<String, String> tags = TestMembers.server("me", "id-me").tags();
@@ -37,7 +46,7 @@ class AdvertisementTest {
                 wan.add(present);
             }
         };
-        return new Advertisement("dc1", tags, stage, joins);
+        return new Advertisement("dc1", tags, stage, joins, clock);
     }
 
     private void memberJoins(Advertisement advertisement, Member member) {
@@ -54,6 +63,49 @@ class AdvertisementTest {
         memberJoins(advertisement, TestMembers.client("c1", "id-3"));
         assertThat(lanUpdates).isEmpty();
         assertThat(wan).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, 30, consul",
+        "true, true, 29, praetor-reserved",
+        "true, false, 600, praetor-reserved",
+        "false, true, 600, praetor-reserved"
+    })
+    void ignoresAConsulServerOnlyAfterServingClientAgents(boolean cluster, boolean client, int seconds, String role) {
+        Advertisement advertisement = advertisement(false);
+        advertisement.setTag(RaftClusters.TAG, cluster ? "id" : "");
+        if (client) {
+            memberJoins(advertisement, TestMembers.client("web", "id-3"));
+        }
+        clock.advance(Duration.ofSeconds(seconds));
+
+        memberJoins(advertisement, TestMembers.server("old", "id-4"));
+        clock.advance(Duration.ofHours(1));
+        memberJoins(advertisement, TestMembers.client("db", "id-5"));
+
+        assertThat(advertisement.currentTags()).containsEntry("role", role);
+        assertThat(wan).isEqualTo(role.equals("consul") ? List.of() : List.of(false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void advertisesAgainOnceItLearnsThatItsClusterIsEstablished(boolean fromPeer) {
+        Advertisement advertisement = advertisement(false);
+        memberJoins(advertisement, TestMembers.server("old", "id-4"));
+
+        if (fromPeer) {
+            memberJoins(
+                    advertisement,
+                    TestMembers.with(
+                            TestMembers.praetorServer("s2", "id-2"), EstablishedTag.TAG, EstablishedTag.VALUE));
+        } else {
+            advertisement.setTag(EstablishedTag.TAG, EstablishedTag.VALUE);
+        }
+
+        assertThat(lanUpdates.getLast()).containsEntry("role", "consul").containsKey(EstablishedTag.TAG);
+        assertThat(PraetorTag.without(lanUpdates.getLast())).doesNotContainKey(EstablishedTag.TAG);
+        assertThat(wan).containsExactly(false, true);
     }
 
     @Test

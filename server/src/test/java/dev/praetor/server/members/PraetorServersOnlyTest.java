@@ -3,6 +3,7 @@ package dev.praetor.server.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.gossip.Member;
+import dev.praetor.gossip.cluster.EstablishedTag;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import java.net.InetSocketAddress;
@@ -43,6 +44,15 @@ class PraetorServersOnlyTest {
     void rejectsAllWhileConsulServerIsInWanPool() {
         assertThat(rejection(member("s2", true), member("s1", true), member("consul-1.dc1", false)))
                 .isEqualTo("server consul-1 of this datacenter is not a Praetor server");
+    }
+
+    @Test
+    void anEstablishedClusterAddsPeersDespiteAConsulServer() {
+        Member established = TestMembers.with(member("s1", true), EstablishedTag.TAG, EstablishedTag.VALUE);
+
+        assertThat(rejection(member("s2", true), established, member("consul-1.dc1", false)))
+                .isEmpty();
+        assertThat(rejection(member("consul-1", false), established)).isEqualTo("it is not a Praetor server");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.task.ParallelTasks;
+import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.gossip.Pool;
@@ -113,7 +114,7 @@ public final class GossipPools implements AutoCloseable {
         Advertisement advertisement = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
                 ? Advertisement.besideConsul(datacenter, allTags, stage)
                 : new Advertisement(
-                        datacenter, allTags, stage, !config.remote().lan().isEmpty());
+                        datacenter, allTags, stage, !config.remote().lan().isEmpty(), Clock.SYSTEM);
         events.add(new ServerLog(false));
         events.add(advertisement);
         AtomicReference<BooleanSupplier> reserved = new AtomicReference<>(() -> false);
