@@ -61,6 +61,8 @@ import dev.praetor.model.mesh.EnableVirtualIpsRequest;
 import dev.praetor.model.mesh.ServiceVirtualIpCodec;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
+import dev.praetor.model.migration.ReplayPosition;
+import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -94,6 +96,7 @@ import dev.praetor.state.kv.KeyTtlCommands;
 import dev.praetor.state.lifecycle.AgentlessCommands;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.migration.MigrationStateModule;
+import dev.praetor.state.migration.ReplayStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.settings.SettingsStateModule;
@@ -248,6 +251,7 @@ public final class Commands {
                                         List.of(new BackupStatus("/backups", null, "disk full"))),
                                 new WriteRequest(""))),
                 new Command(MigrationStateModule.MIGRATION, MigrationUpdate.commit(MigrationRecord.INITIAL)),
+                new Command(ReplayStateModule.REPLAY, ReplayRequest.start(9, new ReplayPosition(5, 121))),
                 new Command(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("s1", "{}")),
                 new Command(
                         SettingsStateModule.UPDATE_SETTINGS,

@@ -12,7 +12,7 @@ public final class Replies {
     private Replies() {}
 
     /** An interrupt cancels the reply. */
-    static <T> T await(Reply<T> reply) throws IOException {
+    public static <T> T await(Reply<T> reply) throws IOException {
         BlockingQueue<Outcome<T>> done = new ArrayBlockingQueue<>(1);
         reply.whenDone(done::add);
         try {

@@ -8,6 +8,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
+import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.protocol.Method;
@@ -74,12 +75,14 @@ public final class PhaseGate extends ForwardingConsensus {
         return switch (command.request()) {
             case MigrationUpdate _ -> true;
             case RestoreRequest step when step.op().equals(RestoreRequest.ABORT) -> true;
-            case RestoreRequest step
-            when step.id().startsWith(COPY_PREFIX) -> {
-                StoredMigration stored = MigrationStateModule.read(snapshot());
-                yield stored != null && stored.isIn(MigrationRecord.STANDBY);
-            }
+            case RestoreRequest step when step.id().startsWith(COPY_PREFIX) -> isStandby();
+            case ReplayRequest _ -> isStandby();
             default -> isActive();
         };
+    }
+
+    private boolean isStandby() {
+        StoredMigration stored = MigrationStateModule.read(snapshot());
+        return stored != null && stored.isIn(MigrationRecord.STANDBY);
     }
 }

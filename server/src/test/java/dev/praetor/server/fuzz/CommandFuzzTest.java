@@ -27,6 +27,7 @@ import dev.praetor.server.TestServer;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.connect.CaStateModule;
+import dev.praetor.state.migration.ReplayStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
 import java.io.IOException;
@@ -76,6 +77,8 @@ final class CommandFuzzTest {
         }
         // This command only takes an index.
         effective.add(CaStateModule.CONNECT_CA_LEAF);
+        // Only a standby applies this one. RecordedLogTest fuzzes it there.
+        effective.add(ReplayStateModule.REPLAY);
         assertThat(effective)
                 .as("types whose generator reached the state")
                 .containsExactlyInAnyOrder(MessageType.values());

@@ -84,6 +84,8 @@ import dev.praetor.model.mesh.EnableVirtualIpsRequest;
 import dev.praetor.model.mesh.ServiceVirtualIp;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
+import dev.praetor.model.migration.ReplayPosition;
+import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.operator.AutopilotSetConfigRequest;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -313,6 +315,7 @@ final class Generators {
                         new RemoveRequest("dc1", node(), name(), true, TOKEN));
             case "MIGRATION" ->
                 new Input(new MigrationUpdate(MigrationRecord.INITIAL, random.nextInt(3), random.nextBoolean()), null);
+            case "REPLAY" -> new Input(ReplayRequest.start(random.nextInt(3), new ReplayPosition(1, 121)), null);
             case "REPORT_BACKUPS" ->
                 commandAndCall(
                         BackupMethods.REPORT,

@@ -11,6 +11,7 @@ import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryOp;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.state.CommandChanges;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.config.ConfigTables;
@@ -54,6 +55,10 @@ public final class Recorder {
             Author author,
             Predicate<Bytes> excludedKeys,
             Consumer<HistoryRecord> sink) {
+        if (command.command().request() instanceof ReplayRequest) {
+            // These are Consul's writes, at Consul's indexes. History begins with the takeover.
+            return;
+        }
         Recorder recorder = new Recorder(command, millis, author, excludedKeys);
         for (Change<?> change : command.changes()) {
             recorder.add(change);

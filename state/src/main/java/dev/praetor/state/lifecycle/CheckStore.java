@@ -60,7 +60,12 @@ public final class CheckStore {
         }
     }
 
-    private HealthCheck withDefaults(HealthCheck check) {
+    /**
+     * Returns a check with its default status and its service's name and tags.
+     *
+     * @throws CommandRejectedException if the service does not exist
+     */
+    public HealthCheck withDefaults(HealthCheck check) {
         HealthCheckBuilder builder = HealthCheckBuilder.from(check);
         if (check.status().isEmpty()) {
             builder.status(HealthCheck.CRITICAL);

@@ -25,7 +25,7 @@ import java.util.List;
  * Consul stores a node as one registration, followed by one for each of its services and checks. Imported registrations
  * are kept verbatim until the next peering command.
  */
-final class RegisterRecords implements RecordFormat {
+public final class RegisterRecords implements RecordFormat {
 
     @Override
     public RecordType type() {
@@ -104,7 +104,8 @@ final class RegisterRecords implements RecordFormat {
         target.tables().put(CatalogTables.CHECKS, check);
     }
 
-    private static RegisterRequestBuilder registration(Node node) {
+    /** Starts a record of a node. */
+    public static RegisterRequestBuilder registration(Node node) {
         return new RegisterRequestBuilder()
                 .datacenter(node.datacenter())
                 .id(node.id())

@@ -66,7 +66,7 @@ public final class ServiceStore {
      * Resets both weights to 1 if they are missing or invalid: passing below 1, or warning below 0, as observed in
      * Consul.
      */
-    private static NodeService normalize(NodeService service) {
+    public static NodeService normalize(NodeService service) {
         Weights weights = service.weights();
         if (weights == null || weights.passing() < 1 || weights.warning() < 0) {
             return NodeServiceBuilder.from(service).weights(new Weights(1, 1)).build();

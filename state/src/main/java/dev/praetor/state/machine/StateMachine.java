@@ -2,6 +2,7 @@ package dev.praetor.state.machine;
 
 import dev.praetor.base.task.DeepStack;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Applied;
@@ -17,6 +18,7 @@ import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.lifecycle.TouchedSubjects;
 import dev.praetor.state.mesh.VirtualIpStore;
 import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.replay.Replay;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.snapshot.KeptRecordMigration;
@@ -167,14 +169,21 @@ public final class StateMachine {
                 transaction.protect();
                 KeptRecordMigration.migrate(schema, feature, transaction);
             }
-            Object result = command.type().apply(command.request(), transaction);
-            VirtualIpStore.afterCommand(transaction);
-            TouchedSubjects.raiseMarks(transaction);
+            Object result = command.request() instanceof ReplayRequest replay
+                    ? Replay.apply(replay, floor, schema, transaction)
+                    : handle(command);
             return new Applied(result, ChangeSet.of(index, command, transaction.takeChanges()));
         } catch (CommandRejectedException rejection) {
             transaction.rollback();
             return new Applied(new ApplyError(rejection.code(), rejection.text()), ChangeSet.EMPTY);
         }
+    }
+
+    private @Nullable Object handle(Command command) {
+        Object result = command.type().apply(command.request(), transaction);
+        VirtualIpStore.afterCommand(transaction);
+        TouchedSubjects.raiseMarks(transaction);
+        return result;
     }
 
     private Applied restore(long raftIndex, RestoreRequest request) {

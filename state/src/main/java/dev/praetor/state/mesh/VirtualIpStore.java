@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class VirtualIpStore {
 
     /** The kinds of config entry that give their service a virtual IP. */
-    static final List<String> ENTRY_KINDS =
+    public static final List<String> ENTRY_KINDS =
             List.of("service-defaults", "service-intentions", "service-resolver", "service-router", "service-splitter");
 
     private VirtualIpStore() {}

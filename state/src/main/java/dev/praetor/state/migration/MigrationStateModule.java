@@ -52,6 +52,9 @@ public final class MigrationStateModule {
         long holdTerm = update.holdTerm() == 0 ? stored.holdTerm() : update.holdTerm();
         boolean released = update.release() || !stored.isIn(progress.phase());
         transaction.put(TABLE, new StoredMigration(progress, released ? 0 : holdTerm));
+        if (progress.phase().equals(MigrationRecord.ACTIVE)) {
+            ReplayStateModule.end(transaction);
+        }
         return true;
     }
 }

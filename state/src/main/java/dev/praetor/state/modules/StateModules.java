@@ -14,6 +14,7 @@ import dev.praetor.state.lifecycle.MarkStateModule;
 import dev.praetor.state.lifecycle.SessionStateModule;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.migration.MigrationStateModule;
+import dev.praetor.state.migration.ReplayStateModule;
 import dev.praetor.state.operator.AutopilotStateModule;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.query.PreparedQueryStateModule;
@@ -43,6 +44,7 @@ public final class StateModules {
             MigrationStateModule.MODULE,
             PeeringStateModule.MODULE,
             PreparedQueryStateModule.MODULE,
+            ReplayStateModule.MODULE,
             SessionStateModule.MODULE,
             SettingsStateModule.MODULE,
             SystemStateModule.MODULE,

@@ -7,6 +7,7 @@ import dev.praetor.base.protobuf.WireType;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackFields;
 import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.snapshot.format.RecordType;
 import dev.praetor.state.table.KeyBuilder;
 import java.util.List;
@@ -15,12 +16,17 @@ import java.util.List;
  * Extracts the key of a kept record: its ID or name, as in Consul's tables. Singleton types have the empty key. All
  * methods throw {@link dev.praetor.model.wire.MsgpackException} for a malformed value.
  */
-final class KeptKeys {
+public final class KeptKeys {
 
     private static final byte[] NO_SCOPE = {};
     private static final String NAME = "Name";
 
     private KeptKeys() {}
+
+    /** Returns the row in which a restore keeps a record. */
+    public static KeptRecord record(RecordType type, Bytes value) {
+        return new KeptRecord(type.number(), of(type, value), value);
+    }
 
     /** Returns the key of a kept record. */
     static Bytes of(RecordType type, Bytes value) {

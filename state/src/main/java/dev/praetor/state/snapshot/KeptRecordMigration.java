@@ -52,7 +52,11 @@ public final class KeptRecordMigration {
      * @throws CommandRejectedException if a record is corrupt; the caller must discard the transaction's writes
      */
     public static void migrate(Schema schema, Feature feature, Transaction transaction) {
-        List<TableDescriptor> descriptors = schema.descriptors(feature);
+        migrate(schema.descriptors(feature), feature, transaction);
+    }
+
+    /** Like {@link #migrate(Schema, Feature, Transaction)}, for some of the feature's tables. */
+    public static void migrate(List<TableDescriptor> descriptors, Feature feature, Transaction transaction) {
         try {
             if (migrateRecords(descriptors, transaction)) {
                 // The tables keep this command's index as their last change, because their contents have just changed.

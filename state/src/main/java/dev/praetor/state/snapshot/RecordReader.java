@@ -111,7 +111,7 @@ final class RecordReader implements RecordFormat.Target {
     }
 
     private void keep(RecordType type, Bytes value) {
-        tables.put(KeptTables.KEPT, new KeptRecord(type.number(), KeptKeys.of(type, value), value));
+        tables.put(KeptTables.KEPT, KeptKeys.record(type, value));
     }
 
     private void index(Bytes value) {

@@ -115,7 +115,8 @@ public final class Table<R> {
         return measure.applyAsLong(row);
     }
 
-    byte[] key(R row) {
+    /** Returns a row's primary key. */
+    public byte[] key(R row) {
         return key.apply(row);
     }
 

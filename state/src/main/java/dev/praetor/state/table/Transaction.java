@@ -33,6 +33,26 @@ public final class Transaction implements StateReader {
         savepoint = null;
     }
 
+    /**
+     * Runs a part of the current command as if it were a command of its own, with another index. It sees and rolls back
+     * only its own writes, which then join those of the command.
+     */
+    public void runAt(@Unsigned long partIndex, Runnable part) {
+        @Unsigned long commandIndex = index;
+        List<TableVersion<?>> commandSavepoint = savepoint;
+        List<Change<?>> commandChanges = changes;
+        changes = new ArrayList<>(4);
+        begin(partIndex);
+        try {
+            part.run();
+        } finally {
+            commandChanges.addAll(changes);
+            changes = commandChanges;
+            savepoint = commandSavepoint;
+            index = commandIndex;
+        }
+    }
+
     /** Returns the index of the current command. */
     public @Unsigned long index() {
         return index;

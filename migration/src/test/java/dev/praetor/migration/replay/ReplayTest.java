@@ -1,0 +1,237 @@
+package dev.praetor.migration.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.catalog.RegisterRequestBuilder;
+import dev.praetor.model.catalog.RegisterRequestCodec;
+import dev.praetor.model.kv.DirEntryBuilder;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.kv.KVSRequestCodec;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.ReplayPosition;
+import dev.praetor.model.migration.ReplayRequest;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.model.request.TombstoneRequest;
+import dev.praetor.model.request.TombstoneRequestCodec;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.Codec;
+import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.command.ApplyError;
+import dev.praetor.state.kv.KeyReads;
+import dev.praetor.state.kv.KeyTables;
+import dev.praetor.state.kv.Tombstone;
+import dev.praetor.state.modules.MessageType;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules that keep a replica's position true, and the entries that a recording lacks. */
+final class ReplayTest {
+    private final Recording recording = Recording.of("1.21");
+    private final StandbyState standby = new StandbyState(recording, 0);
+    private final List<LogEntry> entries = recording.between(0, 1);
+    private final long start = recording.index(0);
+
+    ReplayTest() throws IOException {}
+
+    private static <T> LogEntry command(long index, int type, T request, Codec<T> codec) {
+        MsgpackWriter out = new MsgpackWriter();
+        out.rawByte(type);
+        out.value(request, codec);
+        return new LogEntry(index, 2, LogEntry.COMMAND, Bytes.wrap(out.toByteArray()), Bytes.EMPTY);
+    }
+
+    private static KVSRequest key(String operation, String key) {
+        return new KVSRequest(
+                "dc1", operation, new DirEntryBuilder().key(Bytes.of(key)).build(), new WriteRequest(""));
+    }
+
+    private static LogEntry write(long index, String operation, String key) {
+        return command(index, 2, key(operation, key), KVSRequestCodec.INSTANCE);
+    }
+
+    private static LogEntry raw(String data, String extensions) {
+        HexFormat hex = HexFormat.of();
+        return new LogEntry(
+                9, 2, LogEntry.COMMAND, Bytes.wrap(hex.parseHex(data)), Bytes.wrap(hex.parseHex(extensions)));
+    }
+
+    private void assertRejected(ReplayRequest request, String reason) {
+        StateSnapshot before = standby.state();
+        assertThat(standby.apply(request))
+                .isInstanceOfSatisfying(
+                        ApplyError.class, error -> assertThat(error.message()).contains(reason));
+        assertThat(standby.state().tables()).isEqualTo(before.tables());
+    }
+
+    @Test
+    void rejectsAGapAndADuplicate() throws IOException {
+        standby.replay(entries.subList(0, 10));
+
+        assertRejected(standby.batch(entries.subList(11, 20)), "but the state is at index " + (start + 10));
+        assertRejected(standby.batch(entries.subList(9, 20)), "but the state is at index " + (start + 10));
+        standby.replay(entries.subList(10, entries.size()));
+        assertThat(standby.difference(1)).isEmpty();
+    }
+
+    @Test
+    void endsABatchAtAGap() throws IOException {
+        assertThat(standby.batch(List.of(entries.get(0), entries.get(2))).next().index())
+                .isEqualTo(start + 1);
+    }
+
+    @Test
+    void rejectsWritesOutOfOrder() throws IOException {
+        ReplayRequest batch = standby.batch(entries);
+
+        assertRejected(
+                new ReplayRequest(
+                        batch.floor(), start, batch.next(), batch.writes().reversed()),
+                "out of order");
+    }
+
+    @Test
+    void rejectsRequestsOfAnEarlierRestore() throws IOException {
+        ReplayRequest late = standby.batch(entries);
+        standby.restore(0);
+
+        assertThat(standby.position()).isZero();
+        assertRejected(standby.batch(entries), "not a replica");
+        assertRejected(ReplayRequest.start(late.floor(), late.next()), "another snapshot");
+        assertThat(standby.start(0)).isNull();
+        assertRejected(late, "another snapshot");
+    }
+
+    @Test
+    void startsOnlyFromAnUnchangedSnapshot() throws IOException {
+        ReplayRequest again = ReplayRequest.start(standby.state().floor(), new ReplayPosition(start, 121));
+        assertRejected(again, "no snapshot was just restored");
+
+        standby.enter(MigrationRecord.ACTIVE);
+        standby.apply(MessageType.KVS, key("set", "own"));
+        standby.enter(MigrationRecord.STANDBY);
+
+        assertThat(standby.position()).isZero();
+        assertRejected(again, "no snapshot was just restored");
+    }
+
+    @Test
+    void continuesAfterOtherPhasesAndRestarts() throws IOException {
+        standby.replay(entries.subList(0, 20));
+        standby.enter(MigrationRecord.SEALING);
+        assertRejected(standby.batch(entries.subList(20, 30)), "not a standby");
+        standby.enter(MigrationRecord.STANDBY);
+        standby.restart();
+
+        standby.replay(entries.subList(20, entries.size()));
+
+        assertThat(standby.difference(1)).isEmpty();
+    }
+
+    @Test
+    void keepsConsulsIndexesBelowEveryLaterOne() throws IOException {
+        standby.replay(List.of(write(start + 1, "set", "x")));
+        long floor = standby.state().floor();
+        standby.enter(MigrationRecord.ACTIVE);
+        standby.apply(MessageType.KVS, key("set", "y"));
+
+        assertThat(KeyReads.get(standby.state(), Bytes.of("x")).raftIndex())
+                .isEqualTo(new RaftIndex(start + 1, start + 1));
+        assertThat(floor).isGreaterThan(start + 1);
+        assertThat(KeyReads.get(standby.state(), Bytes.of("y")).raftIndex().createIndex())
+                .isGreaterThan(floor);
+    }
+
+    @Test
+    void rejectsAnIndexThatReachesTheFloor() {
+        long floor = standby.state().floor();
+
+        assertRejected(new ReplayRequest(floor, start, new ReplayPosition(floor, 121), List.of()), "too far");
+    }
+
+    @Test
+    void stopsBeforeAnEntryWhoseOutcomeIsUnknown() {
+        RegisterRequest registration = new RegisterRequestBuilder()
+                .node("new")
+                .service(new NodeServiceBuilder()
+                        .id("s")
+                        .service("s")
+                        .meta(Map.of("consul-new", "1"))
+                        .build())
+                .build();
+        List<LogEntry> batch = List.of(
+                write(start + 1, "set", "x"),
+                command(start + 2, 0, registration, RegisterRequestCodec.INSTANCE),
+                write(start + 3, "set", "y"));
+
+        assertThatThrownBy(() -> standby.replay(batch)).hasMessageContaining("entry " + (start + 2));
+
+        assertThat(standby.position()).isEqualTo(start + 1);
+        assertThat(KeyReads.get(standby.state(), Bytes.of("x"))).isNotNull();
+        assertThat(CatalogReads.node(standby.state(), "new")).isNull();
+        assertThat(KeyReads.get(standby.state(), Bytes.of("y"))).isNull();
+    }
+
+    @Test
+    void reapsTombstonesByConsulsIndex() throws IOException {
+        TombstoneRequest reap = new TombstoneRequest("dc1", "reap", start + 3, new WriteRequest(""));
+
+        standby.replay(List.of(
+                write(start + 1, "set", "x"),
+                write(start + 2, "set", "y"),
+                write(start + 3, "delete", "x"),
+                write(start + 4, "delete", "y"),
+                command(start + 5, 5, reap, TombstoneRequestCodec.INSTANCE)));
+
+        assertThat(standby.state()
+                        .table(KeyTables.TOMBSTONES)
+                        .rows()
+                        .prefix(new byte[0])
+                        .toList())
+                .containsExactly(new Tombstone(Bytes.of("y"), start + 4));
+    }
+
+    @Test
+    void comparesOnlyAtTheSameIndex() {
+        assertThatThrownBy(() -> standby.difference(1)).hasMessageContaining("with the state at index " + start);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1680, '', ConfigEntry",
+        "9680, '', ConfigEntry",
+        "2b80, '', UpdateVirtualIP",
+        "e480, '', a command of type 100",
+        "0280, 0801, a chunk of a large command",
+        "a900, 0801, a chunk of a large command",
+        "0281a24f70a36e6577, '', KVS with an unknown operation",
+        "0282a24f70a3736574a34e657701, '', 'KVS with the unknown field \"New\"'",
+        "0281a24f70, '', KVS with an encoding that Praetor cannot read",
+        "0d81a24f70a3736574, '', ConnectCA with a change of the CA",
+        "'', '', a Raft entry of type 0"
+    })
+    void namesWhatItCannotTranslate(String data, String extensions, String name) {
+        assertThatThrownBy(() -> LogTranslator.translate(raw(data, extensions)))
+                .isInstanceOfSatisfying(
+                        UntranslatedException.class,
+                        failure -> assertThat(failure.command()).isEqualTo(name));
+    }
+
+    @Test
+    void acceptsAnEmptyUnknownFieldAndTheFlagOnAKnownCommand() throws IOException {
+        assertThat(LogTranslator.translate(raw("8282a24f70a3736574a34e657700", ""))
+                        .key()
+                        .op())
+                .isEqualTo("set");
+    }
+}

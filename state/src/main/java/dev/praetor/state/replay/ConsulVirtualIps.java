@@ -1,0 +1,117 @@
+package dev.praetor.state.replay;
+
+import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceBuilder;
+import dev.praetor.model.catalog.ServiceAddress;
+import dev.praetor.model.mesh.ServiceVirtualIp;
+import dev.praetor.model.operator.SystemMetadataEntry;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.config.FindEntries;
+import dev.praetor.state.gateway.GatewayLinks;
+import dev.praetor.state.mesh.TerminatingGateways;
+import dev.praetor.state.mesh.VirtualIpStore;
+import dev.praetor.state.mesh.VirtualIps;
+import dev.praetor.state.system.SystemMetadata;
+import dev.praetor.state.table.Names;
+import dev.praetor.state.table.Transaction;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Assigns and releases virtual IPs at the moments when Consul does. Praetor's own rules differ (divergence.md), and are
+ * switched off until the cluster is active. Runs on the apply thread.
+ */
+final class ConsulVirtualIps {
+    private static final String ENABLED = "virtual-ips";
+    private static final String ENABLED_FOR_GATEWAYS = "virtual-ips-term-gateway";
+
+    /** The first release in which a config entry keeps its service's address. */
+    private static final int ENTRIES_KEEP_ADDRESSES = 116;
+
+    private final Transaction transaction;
+    private final int release;
+
+    ConsulVirtualIps(Transaction transaction, int release) {
+        this.transaction = transaction;
+        this.release = release;
+    }
+
+    /** Returns an instance with the tagged addresses that Consul adds, and assigns the missing ones. */
+    NodeService tag(NodeService service) {
+        Map<String, ServiceAddress> added = new TreeMap<>();
+        String destination = CatalogTables.destination(service);
+        if (!destination.isEmpty() && isSet(ENABLED)) {
+            added.put(
+                    ServiceVirtualIp.TAGGED_ADDRESS,
+                    new ServiceAddress(assign(service.peerName(), destination), service.port()));
+        }
+        if (TerminatingGateways.isGateway(service) && service.peerName().isEmpty() && isSet(ENABLED_FOR_GATEWAYS)) {
+            for (String name : GatewayLinks.listedNames(
+                    FindEntries.get(transaction, GatewayLinks.TERMINATING, service.service()))) {
+                added.put(ServiceVirtualIp.TAGGED_ADDRESS + ":" + name, new ServiceAddress(assign("", name), 0));
+            }
+        }
+        if (added.isEmpty()) {
+            return service;
+        }
+        if (service.taggedAddresses() != null) {
+            service.taggedAddresses().forEach(added::putIfAbsent);
+        }
+        return NodeServiceBuilder.from(service)
+                .taggedAddresses(Collections.unmodifiableMap(added))
+                .build();
+    }
+
+    private String assign(String peer, String service) {
+        ServiceVirtualIp assigned = VirtualIpStore.assign(transaction, peer, service);
+        if (assigned == null) {
+            throw new UnknownOutcomeException("a registration for which no virtual IP is left");
+        }
+        return assigned.address();
+    }
+
+    /** Returns whether an instance's own name has an address, which deleting its last instance may release. */
+    boolean hasAddress(NodeService service) {
+        return VirtualIps.get(transaction, service.peerName(), service.service()) != null;
+    }
+
+    /** Releases the address of a service whose last instance was deleted, even if proxies remain. */
+    void release(NodeService last) {
+        if (isSet(ENABLED) && !hasEntry(last.service()) && !isBehindGateway(last)) {
+            VirtualIpStore.release(transaction, last.peerName(), last.service());
+        }
+    }
+
+    private boolean hasEntry(String service) {
+        return release >= ENTRIES_KEEP_ADDRESSES
+                && VirtualIpStore.ENTRY_KINDS.stream()
+                        .anyMatch(kind -> FindEntries.get(transaction, kind, service) != null);
+    }
+
+    /** Consul stores the links of a wildcard, but snapshots omit them. Only an ordinary instance always has one. */
+    private boolean isBehindGateway(NodeService last) {
+        if (!isSet(ENABLED_FOR_GATEWAYS)) {
+            return false;
+        }
+        if (FindEntries.ofKind(transaction, GatewayLinks.TERMINATING).stream()
+                .flatMap(entry -> GatewayLinks.listedNames(entry).stream())
+                .anyMatch(name -> Names.same(name, last.service()))) {
+            return true;
+        }
+        if (!GatewayLinks.hasTerminatingWildcard(transaction)) {
+            return false;
+        }
+        if (last.peerName().isEmpty()
+                && last.kind().isEmpty()
+                && CatalogTables.destination(last).isEmpty()) {
+            return true;
+        }
+        throw new UnknownOutcomeException("the removal of a mesh service that a gateway's wildcard may link");
+    }
+
+    private boolean isSet(String key) {
+        SystemMetadataEntry entry = SystemMetadata.get(transaction, key);
+        return entry != null && !entry.value().isEmpty();
+    }
+}
