@@ -13,10 +13,6 @@ public final class HttpProtocols {
 
     private HttpProtocols() {}
 
-    public static boolean isHttp2(String protocol) {
-        return protocol.equals("http2") || protocol.equals("grpc");
-    }
-
     public static Message useHttp2(Message cluster) {
         return cluster.with(
                 FIELD,
@@ -38,7 +34,7 @@ public final class HttpProtocols {
 
     /** Returns the ALPN protocols that a TLS listener offers. */
     public static List<String> alpn(String protocol) {
-        if (isHttp2(protocol)) {
+        if (Protocols.isHttp2(protocol)) {
             return List.of("h2", "http/1.1");
         }
         return Protocols.isHttp(protocol) ? List.of("http/1.1") : List.of();

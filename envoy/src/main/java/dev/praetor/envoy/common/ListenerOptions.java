@@ -6,6 +6,7 @@ import dev.praetor.envoy.type.EncodingException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.UserJson;
 import dev.praetor.model.catalog.AccessLogsConfig;
+import dev.praetor.model.config.Protocols;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -111,7 +112,7 @@ public record ListenerOptions(
                         .with("tracing", tracing)
                         .withIf(maxRequestHeadersKb > 0, "max_request_headers_kb", maxRequestHeadersKb)
                         .with("upgrade_configs", List.of(Message.of("upgrade_type", "websocket")))
-                        .withIf(HttpProtocols.isHttp2(protocol), "http2_protocol_options", Message.EMPTY)
+                        .withIf(Protocols.isHttp2(protocol), "http2_protocol_options", Message.EMPTY)
                         .withAll(fields));
     }
 }

@@ -7,6 +7,7 @@ import dev.praetor.envoy.resource.ResourceKey;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.catalog.ConnectProxyConfig;
+import dev.praetor.model.config.Protocols;
 import java.time.Duration;
 import java.util.List;
 
@@ -45,7 +46,6 @@ public record LocalCluster(String name, Message address, String protocol, Durati
                         maxConnections > 0,
                         "circuit_breakers.thresholds",
                         List.of(Message.of("max_connections", maxConnections)));
-        return Resource.of(
-                this, HttpProtocols.isHttp2(protocol) ? HttpProtocols.useDownstreamVersion(cluster) : cluster);
+        return Resource.of(this, Protocols.isHttp2(protocol) ? HttpProtocols.useDownstreamVersion(cluster) : cluster);
     }
 }

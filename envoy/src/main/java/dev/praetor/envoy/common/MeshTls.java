@@ -152,6 +152,7 @@ public record MeshTls(String service, boolean sds) {
         List<String> suites = Objects.requireNonNullElse(limits.cipherSuites(), List.of());
         return Message.of("tls_minimum_protocol_version", version(limits.tlsMinVersion()))
                 .with("tls_maximum_protocol_version", version(limits.tlsMaxVersion()))
+                .with("ecdh_curves", limits.ecdhCurves())
                 .with("cipher_suites", suites.stream().map(MeshTls::openSslName).toList());
     }
 

@@ -2,6 +2,7 @@ package dev.praetor.envoy.common;
 
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.model.central.EscapeHatch;
+import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.wire.Codecs;
 import java.time.Duration;
 import java.util.List;
@@ -37,9 +38,6 @@ public record ProxySettings(
 
     public static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Envoy rejects a listener with a higher limit. */
-    private static final int MAX_REQUEST_HEADERS_KB = 8192;
-
     public static ProxySettings of(Proxy proxy) {
         ConfigValues values = new ConfigValues(proxy.config().config());
         String protocol = values.string("protocol").toLowerCase(Locale.ROOT);
@@ -52,7 +50,7 @@ public record ProxySettings(
                 values.milliseconds("local_request_timeout_ms"),
                 values.milliseconds("local_idle_timeout_ms"),
                 values.read("max_inbound_connections", Codecs.INT),
-                values.bounded("max_request_headers_kb", MAX_REQUEST_HEADERS_KB),
+                values.bounded("max_request_headers_kb", ServiceConfigEntry.MAX_REQUEST_HEADERS_KB),
                 values.string("balance_inbound_connections"),
                 values.string(EscapeHatch.PUBLIC_LISTENER.key()),
                 values.string(EscapeHatch.LOCAL_CLUSTER.key()),

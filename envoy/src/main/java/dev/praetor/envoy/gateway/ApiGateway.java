@@ -2,7 +2,7 @@ package dev.praetor.envoy.gateway;
 
 import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
-import dev.praetor.envoy.outbound.UpstreamSettings;
+import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.ListenerBody;
 import dev.praetor.envoy.resource.Reader;
@@ -12,27 +12,35 @@ import dev.praetor.envoy.type.Encoded;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.Meter;
 import dev.praetor.model.config.entry.ResourceReference;
+import dev.praetor.model.config.entry.ServiceConfigEntry;
+import dev.praetor.model.config.entry.UpstreamLimits;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.config.gateway.APIGatewayListener;
 import dev.praetor.model.config.gateway.BoundAPIGatewayConfigEntry;
+import dev.praetor.model.config.gateway.GatewayTLSConfig;
+import dev.praetor.model.config.gateway.GatewayTLSSDSConfig;
 import dev.praetor.model.config.gateway.HTTPRouteConfigEntry;
+import dev.praetor.model.config.gateway.ListenerTls;
 import dev.praetor.model.config.gateway.TCPRouteConfigEntry;
+import dev.praetor.model.config.gateway.TCPService;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the resources of an API gateway, for the routes that the servers have bound to its listeners. */
 public final class ApiGateway {
-    private static final UpstreamSettings UPSTREAM = UpstreamSettings.defaults("", "");
-
     /** What a manifest holds for each of a route's services and hosts, on every listener. */
     private static final long REFERENCE_BYTES = 64;
 
@@ -41,10 +49,15 @@ public final class ApiGateway {
 
     private final Gateway gateway;
     private final Reader reader;
+    private final Options options;
+    private final ServerHeader serverHeader;
+    private final ApiLimits services = new ApiLimits();
 
     private ApiGateway(Gateway gateway) {
         this.gateway = gateway;
         this.reader = gateway.reader();
+        this.options = reader.get(new OptionsOf(gateway.name()));
+        this.serverHeader = ServerHeader.of(gateway);
     }
 
     public static void add(Gateway gateway) {
@@ -57,7 +70,7 @@ public final class ApiGateway {
         Gateway.entry(reader, BoundAPIGatewayConfigEntry.KIND, gateway.name(), BoundAPIGatewayConfigEntry.class)
                 .ifPresent(entry -> Lists.orEmpty(entry.listeners())
                         .forEach(listener -> bound.put(listener.name(), Lists.orEmpty(listener.routes()))));
-        Map<Integer, List<APIGatewayListener>> byPort = reader.get(new Listeners(gateway.name())).stream()
+        Map<Integer, List<APIGatewayListener>> byPort = options.listeners().stream()
                 .collect(Collectors.groupingBy(APIGatewayListener::port, TreeMap::new, Collectors.toList()));
         byPort.values().forEach(listeners -> {
             APIGatewayListener first = listeners.getFirst();
@@ -73,63 +86,125 @@ public final class ApiGateway {
                         .attempt(
                                 "listener " + GoQuote.quote(first.name()),
                                 Set.of(ResourceType.values()),
-                                () -> add(first, routes));
+                                () -> new Listener(first).add(routes));
             }
         });
+        services.addTo(gateway, options.defaults());
     }
 
-    private void add(APIGatewayListener listener, List<String> routes) {
-        ApiCertificates certificates = new ApiCertificates(gateway.name(), listener);
-        if (!certificates.addTo(gateway)) {
-            return;
+    /** Collects the routes of one port. */
+    private final class Listener {
+        private final APIGatewayListener listener;
+        private final ListenerTls tls;
+        private final Map<String, List<HttpRoute>> byHost = new TreeMap<>();
+        private final SortedSet<String> hostNames = new TreeSet<>();
+        private final Map<String, GatewayTLSSDSConfig> certificates = new TreeMap<>();
+
+        Listener(APIGatewayListener listener) {
+            this.listener = listener;
+            this.tls = ListenerTls.of(options.tls(), listener.tls());
         }
-        if (listener.protocol().equals("tcp")) {
-            Gateway.entry(reader, TCPRouteConfigEntry.KIND, routes.getFirst(), TCPRouteConfigEntry.class)
-                    .flatMap(route -> Lists.orEmpty(route.services()).stream().findFirst())
-                    .ifPresent(service -> {
-                        gateway.addUpstream(service.name(), UPSTREAM);
-                        gateway.listenOnPort(
-                                service.name(),
-                                listener.port(),
-                                new Body(certificates, service.name(), EdgeFilters.of(gateway)));
-                    });
-            return;
-        }
-        Map<String, List<HttpRoute>> byHost = new TreeMap<>();
-        UnavailableException waiting = null;
-        for (String name : routes) {
-            try {
-                addRoute(listener, new HttpRoute(name, gateway.datacenter()), byHost);
-            } catch (UnavailableException e) {
-                waiting = e.waiting() ? e : waiting;
-                gateway.manifest().attempt("http-route " + GoQuote.quote(name), Gateway.BACKEND_TYPES, () -> {
-                    throw e;
-                });
+
+        void add(List<String> routes) {
+            if (!ApiCertificates.addTo(gateway, listener.name(), tls)) {
+                return;
+            }
+            if (listener.protocol().equals("tcp")) {
+                Gateway.entry(reader, TCPRouteConfigEntry.KIND, routes.getFirst(), TCPRouteConfigEntry.class)
+                        .flatMap(route ->
+                                Lists.orEmpty(route.services()).stream().findFirst())
+                        .ifPresent(this::addTcp);
+            } else {
+                addHttp(routes);
             }
         }
-        gateway.listenOnPort("http", listener.port(), new Body(certificates, "", EdgeFilters.of(gateway)));
-        // While a route is loading, Envoy keeps the routes that it has.
-        if (waiting == null) {
-            Meter.charge(byHost.size()
-                    * (HOST_BYTES + gateway.name().length() + listener.name().length()));
-            List<Derived<Encoded>> hosts = new ArrayList<>();
-            byHost.forEach((host, hostRoutes) -> hosts.add(
-                    new Host(gateway.name() + "-" + listener.name(), host, listener.port(), List.copyOf(hostRoutes))));
-            gateway.manifest().add(new VirtualHosts(String.valueOf(listener.port()), List.copyOf(hosts)));
-        }
-    }
 
-    private void addRoute(APIGatewayListener listener, HttpRoute route, Map<String, List<HttpRoute>> byHost) {
-        HttpRoute.Outline outline = reader.get(route.outline());
-        Meter.charge(REFERENCE_BYTES
-                * (outline.services().size() + outline.hostNames().size()));
-        outline.problems()
-                .forEach(problem ->
-                        gateway.manifest().warn("http-route " + GoQuote.quote(route.name()) + ": " + problem));
-        outline.services().forEach(service -> gateway.addUpstream(service, UPSTREAM));
-        hostNames(listener.hostname(), outline.hostNames())
-                .forEach(host ->
-                        byHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(route));
+        private void addTcp(TCPService service) {
+            addCertificate(service.certificate(), List.of(ApiCertificates.ANY_HOST));
+            services.add(service.name(), service.limits());
+            gateway.listenOnPort(service.name(), listener.port(), body(service.name()));
+        }
+
+        private void addHttp(List<String> routes) {
+            UnavailableException waiting = null;
+            for (String name : routes) {
+                try {
+                    addRoute(new HttpRoute(name, gateway.datacenter()));
+                } catch (UnavailableException e) {
+                    waiting = e.waiting() ? e : waiting;
+                    gateway.manifest().attempt("http-route " + GoQuote.quote(name), Gateway.BACKEND_TYPES, () -> {
+                        throw e;
+                    });
+                }
+            }
+            gateway.listenOnPort(listener.protocol(), listener.port(), body(""));
+            // While a route is loading, Envoy keeps the routes that it has.
+            if (waiting == null) {
+                Meter.charge(byHost.size()
+                        * (HOST_BYTES
+                                + gateway.name().length()
+                                + listener.name().length()));
+                List<Derived<Encoded>> hosts = new ArrayList<>();
+                byHost.forEach((host, hostRoutes) -> hosts.add(new Host(
+                        gateway.name() + "-" + listener.name(),
+                        host,
+                        listener.port(),
+                        List.copyOf(hostRoutes),
+                        serverHeader)));
+                gateway.manifest().add(new VirtualHosts(String.valueOf(listener.port()), List.copyOf(hosts)));
+            }
+        }
+
+        /** Adds the host names first, so that the listener's certificates stay the same while the route's services load. */
+        private void addRoute(HttpRoute route) {
+            HttpRoute.Outline outline = reader.get(route.outline());
+            Meter.charge(REFERENCE_BYTES
+                    * (outline.services().size() + outline.hostNames().size()));
+            List<String> hosts = hostNames(listener.hostname(), outline.hostNames());
+            addCertificate(outline.certificate(), hosts);
+            hostNames.addAll(hosts);
+            reader.get(route.problems())
+                    .forEach(problem ->
+                            gateway.manifest().warn("http-route " + GoQuote.quote(route.name()) + ": " + problem));
+            outline.services().forEach(service -> services.add(service.name(), service.limits()));
+            hosts.forEach(
+                    host -> byHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(route));
+        }
+
+        /** Rejects the route rather than serving it without its certificate, or changing another route's. */
+        private void addCertificate(@Nullable GatewayTLSSDSConfig own, List<String> hosts) {
+            if (own == null) {
+                return;
+            }
+            if (!tls.terminatesTls()) {
+                throw UnavailableException.failed(
+                        "it has TLS.SDS, but listener " + GoQuote.quote(listener.name()) + " does not terminate TLS");
+            }
+            GatewayTLSSDSConfig merged = tls.sds().overriddenBy(own);
+            ServerTls.requireComplete(merged);
+            for (String host : hosts) {
+                if (!certificates.getOrDefault(host, merged).equals(merged)) {
+                    throw UnavailableException.failed(
+                            "its TLS.SDS conflicts with that of another route for the host " + GoQuote.quote(host));
+                }
+            }
+            hosts.forEach(host -> certificates.put(host, merged));
+        }
+
+        private Body body(String tcpService) {
+            Input.Leaf leaf = tls.enabled() && !tls.usesSds()
+                    ? new Input.Leaf(gateway.name(), LeafNames.ofApiGateway(gateway, hostNames))
+                    : new Input.Leaf(gateway.name());
+            int headerLimit = Math.min(
+                    Objects.requireNonNullElse(listener.maxRequestHeadersKb(), 0),
+                    ServiceConfigEntry.MAX_REQUEST_HEADERS_KB);
+            return new Body(
+                    listener.port(),
+                    new ApiCertificates(tls, listener.protocol(), leaf, certificates),
+                    tcpService,
+                    EdgeFilters.of(gateway),
+                    serverHeader.managerFields().withIf(headerLimit > 0, "max_request_headers_kb", headerLimit));
+        }
     }
 
     /** Returns the host names of a route that a listener accepts, in lower case. */
@@ -145,32 +220,43 @@ public final class ApiGateway {
                 .toList();
     }
 
-    /** The listeners alone, because the entry's status changes with its routes. */
-    private record Listeners(String gateway) implements Derived<List<APIGatewayListener>> {
+    /** The gateway's entry without its status, which changes with its routes. */
+    private record Options(
+            List<APIGatewayListener> listeners,
+            @Nullable GatewayTLSConfig tls,
+            @Nullable UpstreamLimits defaults) {}
+
+    private record OptionsOf(String gateway) implements Derived<Options> {
         @Override
-        public List<APIGatewayListener> compute(Reader reader) {
+        public Options compute(Reader reader) {
             return Gateway.entry(reader, APIGatewayConfigEntry.KIND, gateway, APIGatewayConfigEntry.class)
-                    .map(APIGatewayConfigEntry::listeners)
-                    .orElse(List.of());
+                    .map(entry -> new Options(Lists.orEmpty(entry.listeners()), entry.tls(), entry.defaults()))
+                    .orElse(new Options(List.of(), null, null));
         }
     }
 
-    /** @param tcpService the destination of a TCP listener; empty for an HTTP listener */
-    private record Body(ApiCertificates certificates, String tcpService, EdgeFilters filters)
+    /**
+     * @param tcpService the destination of a TCP listener; empty for an HTTP listener
+     * @param managerFields more fields of the HTTP connection manager
+     */
+    private record Body(
+            int port, ApiCertificates certificates, String tcpService, EdgeFilters filters, Message managerFields)
             implements Derived<ListenerBody> {
         @Override
         public ListenerBody compute(Reader reader) {
-            String port = String.valueOf(certificates.listener().port());
-            Function<String, Message> chain = statName ->
-                    tcpService.isEmpty() ? filters.http("http", statName, port) : filters.tcp(reader, tcpService);
-            return certificates.required()
+            String routes = String.valueOf(port);
+            Function<String, Message> chain = statName -> tcpService.isEmpty()
+                    ? filters.http(certificates.protocol(), statName, routes, managerFields)
+                    : filters.tcp(reader, tcpService);
+            return certificates.config().terminatesTls()
                     ? filters.listener(certificates.filterChains(reader, chain), true)
-                    : filters.listener(List.of(chain.apply(port)), false);
+                    : filters.listener(List.of(chain.apply(routes)), false);
         }
     }
 
     /** The rules of all routes for one host name, the most specific first. */
-    private record Host(String prefix, String hostName, int port, List<HttpRoute> routes) implements Derived<Encoded> {
+    private record Host(String prefix, String hostName, int port, List<HttpRoute> routes, ServerHeader serverHeader)
+            implements Derived<Encoded> {
         @Override
         public Encoded compute(Reader reader) {
             CRC32 digest = new CRC32();
@@ -180,7 +266,9 @@ public final class ApiGateway {
                     .sorted(HttpRoute.Rule.PRECEDENCE)
                     .map(HttpRoute.Rule::route)
                     .toList();
-            return VirtualHosts.host(prefix + "-" + Long.toHexString(digest.getValue()), List.of(hostName), port)
+            return serverHeader
+                    .applyTo(VirtualHosts.host(
+                            prefix + "-" + Long.toHexString(digest.getValue()), List.of(hostName), port))
                     .with("routes", rules)
                     .encode(VirtualHosts.HOST_TYPE);
         }

@@ -38,13 +38,20 @@ record EdgeFilters(
 
     /** Returns a filter chain that routes requests. */
     Message http(String protocol, String statName, String routeName) {
+        return http(protocol, statName, routeName, Message.EMPTY);
+    }
+
+    /** @param fields more fields of the HTTP connection manager */
+    Message http(String protocol, String statName, String routeName, Message fields) {
         return Message.of(
                 "filters",
                 List.of(options.httpManager(
                         "ingress_upstream_" + statName,
                         protocol,
                         List.of(),
-                        normalization.applyTo(Routes.rds(routeName, fetchTimeout)))));
+                        normalization
+                                .applyTo(Routes.rds(routeName, fetchTimeout))
+                                .withAll(fields))));
     }
 
     ListenerBody listener(List<Message> chains, boolean inspectTls) {

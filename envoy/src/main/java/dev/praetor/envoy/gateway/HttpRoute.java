@@ -14,6 +14,8 @@ import dev.praetor.model.config.chain.ServiceRouteHTTPMatch;
 import dev.praetor.model.config.chain.ServiceRouteHTTPMatchHeader;
 import dev.praetor.model.config.chain.ServiceRouteHTTPMatchQueryParam;
 import dev.praetor.model.config.chain.ServiceRouteMatch;
+import dev.praetor.model.config.entry.UpstreamLimits;
+import dev.praetor.model.config.gateway.GatewayTLSSDSConfig;
 import dev.praetor.model.config.gateway.HTTPMatch;
 import dev.praetor.model.config.gateway.HTTPPathMatch;
 import dev.praetor.model.config.gateway.HTTPRouteConfigEntry;
@@ -22,7 +24,9 @@ import dev.praetor.model.config.gateway.HTTPService;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** An {@code http-route} config entry as encoded Envoy routes. A rule that is invalid responds with 503. */
 record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Value> {
@@ -38,9 +42,18 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
     }
 
     /** The parts of a route that the gateway's manifest depends on. Most changes to a route leave them equal. */
-    record Outline(List<String> hostNames, List<String> services, List<String> problems) {}
+    record Outline(
+            List<String> hostNames,
+            List<Backend> services,
+            @Nullable GatewayTLSSDSConfig certificate) {}
+
+    record Backend(String name, @Nullable UpstreamLimits limits) {}
 
     private static final HTTPMatch ANY_REQUEST = new HTTPMatch(null, "", new HTTPPathMatch("prefix", "/"), null);
+
+    Derived<List<String>> problems() {
+        return new ProblemsOf(this);
+    }
 
     Derived<Outline> outline() {
         return new OutlineOf(this);
@@ -69,17 +82,30 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
             List<HTTPMatch> matches = Lists.orEmpty(rule.matches());
             for (HTTPMatch match : matches.isEmpty() ? List.of(ANY_REQUEST) : matches) {
                 try {
-                    rules.add(new Rule(
-                            match.path().value().length(),
-                            Lists.orEmpty(match.headers()).size(),
-                            Lists.orEmpty(match.query()).size(),
-                            action.with("match", RouteCheck.check(match(match))).encode(VirtualHosts.ROUTE_TYPE)));
+                    for (Message route : withoutDoubleSlash(action.with("match", RouteCheck.check(match(match))))) {
+                        rules.add(new Rule(
+                                match.path().value().length(),
+                                Lists.orEmpty(match.headers()).size(),
+                                Lists.orEmpty(match.query()).size(),
+                                route.encode(VirtualHosts.ROUTE_TYPE)));
+                    }
                 } catch (UnavailableException | EncodingException e) {
                     problems.add("ignoring a match of Rules[" + index + "]: " + e.getMessage());
                 }
             }
         }
         return new Value(List.copyOf(rules), List.copyOf(problems));
+    }
+
+    /**
+     * Replacing the prefix {@code /v1} with {@code /} would turn {@code /v1/a} into {@code //a}, so an earlier route
+     * replaces {@code /v1/}. A regular expression could do the same, but Envoy limits its size.
+     */
+    private static List<Message> withoutDoubleSlash(Message route) {
+        String prefix = route.string("match.prefix");
+        return route.string("route.prefix_rewrite").endsWith("/") && !prefix.isEmpty() && !prefix.endsWith("/")
+                ? List.of(route.with("match.prefix", prefix + "/"), route)
+                : List.of(route);
     }
 
     /** Requests all chains at once. Waiting for one after another would build the earlier rules again for each. */
@@ -113,7 +139,7 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
                         valueIf("prefix", header.match(), header.value()),
                         valueIf("suffix", header.match(), header.value()),
                         valueIf("regex", header.match(), header.value()),
-                        false))
+                        header.invert() != null))
                 .toList();
         List<ServiceRouteHTTPMatchQueryParam> parameters = Lists.orEmpty(match.query()).stream()
                 .map(query -> new ServiceRouteHTTPMatchQueryParam(
@@ -136,20 +162,31 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
         return type.equals(expectedType) ? value : "";
     }
 
+    private record ProblemsOf(HttpRoute route) implements Derived<List<String>> {
+        @Override
+        public List<String> compute(Reader reader) {
+            return reader.get(route).problems();
+        }
+    }
+
     private record OutlineOf(HttpRoute route) implements Derived<Outline> {
         @Override
         public Outline compute(Reader reader) {
             Optional<HTTPRouteConfigEntry> entry = route.entry(reader);
-            List<String> services = entry.map(HTTPRouteConfigEntry::rules).orElse(List.of()).stream()
-                    .flatMap(rule -> Lists.orEmpty(rule.services()).stream())
-                    .map(HTTPService::name)
-                    .distinct()
-                    .sorted()
-                    .toList();
+            List<HTTPService> services =
+                    entry.map(HTTPRouteConfigEntry::services).orElse(List.of());
             return new Outline(
                     entry.map(HTTPRouteConfigEntry::hostnames).orElse(List.of()),
-                    services,
-                    reader.get(route).problems());
+                    services.stream()
+                            .map(service -> new Backend(service.name(), service.limits()))
+                            .distinct()
+                            .sorted(Comparator.comparing(Backend::name))
+                            .toList(),
+                    services.stream()
+                            .map(HTTPService::certificate)
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse(null));
         }
     }
 }

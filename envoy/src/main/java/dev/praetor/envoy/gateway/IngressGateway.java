@@ -131,13 +131,7 @@ public final class IngressGateway {
 
     /** Returns the names for which the gateway's own certificate must be valid. */
     private List<String> dnsNames() {
-        List<String> names = new ArrayList<>();
-        for (String absolute : gateway.reader().get(new Input.DnsDomains())) {
-            // A name in a certificate must not end in a dot.
-            String domain = absolute.substring(0, absolute.length() - 1);
-            names.add("*.ingress." + domain);
-            names.add("*.ingress." + gateway.datacenter() + "." + domain);
-        }
+        List<String> names = new ArrayList<>(LeafNames.wildcards(gateway, "ingress"));
         Lists.orEmpty(entry.listeners()).stream()
                 .flatMap(listener -> Lists.orEmpty(listener.services()).stream())
                 .flatMap(service -> Lists.orEmpty(service.hosts()).stream())

@@ -7,6 +7,7 @@ import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.LeafCertificate;
 import dev.praetor.envoy.resource.Reader;
+import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.entry.MeshDirectionalTLSConfig;
 import dev.praetor.model.config.gateway.GatewayTLSSDSConfig;
@@ -47,6 +48,7 @@ record ServerTls(MeshDirectionalTLSConfig limits, String protocol) {
 
     /** Presents a secret from the user's SDS server. */
     Message external(GatewayTLSSDSConfig sds) {
+        requireComplete(sds);
         Message server =
                 Message.of("envoy_grpc.cluster_name", sds.clusterName()).with("timeout", SDS_TIMEOUT);
         Message source = Message.of("api_type", "GRPC")
@@ -56,6 +58,12 @@ record ServerTls(MeshDirectionalTLSConfig limits, String protocol) {
                 .with("sds_config.api_config_source", source)
                 .with("sds_config.resource_api_version", "V3");
         return socket(Message.of("tls_certificate_sds_secret_configs", List.of(secret)));
+    }
+
+    static void requireComplete(GatewayTLSSDSConfig sds) {
+        if (sds.clusterName().isEmpty() || sds.certResource().isEmpty()) {
+            throw UnavailableException.failed("TLS.SDS needs both a ClusterName and a CertResource");
+        }
     }
 
     private Message socket(Message certificates) {

@@ -65,7 +65,7 @@ record TerminatedService(
         ServiceSettings settings = reader.get(new Input.ServiceDefaults(link.name()));
         ServiceResolver.Value resolver = reader.get(new ServiceResolver(link.name()));
         Message common = GatewayCluster.fields(dialing, false).with("transport_socket", transportSocket());
-        Message fields = HttpProtocols.isHttp2(settings.protocol()) ? HttpProtocols.useHttp2(common) : common;
+        Message fields = Protocols.isHttp2(settings.protocol()) ? HttpProtocols.useHttp2(common) : common;
         Optional<EnvoyExtension> lambda = Lambda.find(settings.extensions());
         boolean http = Protocols.isHttp(settings.protocol());
         Manifest.Builder manifest = new Manifest.Builder();

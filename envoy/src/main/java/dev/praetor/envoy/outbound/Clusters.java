@@ -3,6 +3,7 @@ package dev.praetor.envoy.outbound;
 import dev.praetor.envoy.common.ConfigSources;
 import dev.praetor.envoy.common.HttpProtocols;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.chain.LeastRequestConfig;
 import dev.praetor.model.config.chain.LoadBalancer;
 import dev.praetor.model.config.chain.RingHashConfig;
@@ -63,8 +64,8 @@ public final class Clusters {
     /** Applies an upstream's limits and passive health check, and the protocol. */
     static Message configure(Message cluster, UpstreamSettings settings, String protocol) {
         Message configured = cluster.with("circuit_breakers", circuitBreakers(settings.limits()))
-                .with("outlier_detection", outlierDetection(settings.passiveHealthCheck()));
-        return HttpProtocols.isHttp2(protocol) ? HttpProtocols.useHttp2(configured) : configured;
+                .with("outlier_detection", outlierDetection(settings.effectiveHealthCheck()));
+        return Protocols.isHttp2(protocol) ? HttpProtocols.useHttp2(configured) : configured;
     }
 
     public static Message balance(Message cluster, @Nullable LoadBalancer balancer) {
@@ -103,7 +104,13 @@ public final class Clusters {
         if (check == null) {
             return Message.EMPTY;
         }
-        return Message.of("consecutive_5xx", nonZero(check.maxFailures()))
+        return Message.of(
+                        "consecutive_5xx",
+                        check.consecutive5xx() == null
+                                ? nonZero(check.maxFailures())
+                                : Long.valueOf(check.consecutive5xx()))
+                .with("consecutive_gateway_failure", check.consecutiveGatewayFailure())
+                .with("enforcing_consecutive_gateway_failure", check.enforcingConsecutiveGatewayFailure())
                 .withIf(!check.interval().isZero(), "interval", check.interval())
                 .with("enforcing_consecutive_5xx", check.enforcingConsecutive5xx())
                 .with("max_ejection_percent", check.maxEjectionPercent())

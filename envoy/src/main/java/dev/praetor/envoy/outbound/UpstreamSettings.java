@@ -36,6 +36,15 @@ public record UpstreamSettings(
         return new UpstreamSettings(protocol, Duration.ZERO, meshGatewayMode, null, null, "", "", "");
     }
 
+    public static UpstreamSettings limitedBy(@Nullable UpstreamLimits limits, @Nullable PassiveHealthCheck check) {
+        return new UpstreamSettings("", Duration.ZERO, "", limits, check, "", "", "");
+    }
+
+    @Nullable
+    PassiveHealthCheck effectiveHealthCheck() {
+        return passiveHealthCheck == null && limits != null ? limits.passiveHealthCheck() : passiveHealthCheck;
+    }
+
     /** Reads an upstream's free-form {@code Config}. A key with an invalid value is reported and ignored. */
     static UpstreamSettings of(Upstream upstream, Consumer<String> warnings) {
         Map<String, Object> valid = new HashMap<>();

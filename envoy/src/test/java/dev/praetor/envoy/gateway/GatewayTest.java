@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The behavior of gateways that no recording shows. */
@@ -91,6 +92,144 @@ class GatewayTest {
         assertThat(routes(gateway).getFirst().messages("route.weighted_clusters.clusters"))
                 .extracting(cluster -> cluster.string("name").charAt(0) + "=" + cluster.get("weight"))
                 .containsExactly("a=2500", "c=7500");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/v1, /, '/v1/,/v1'", "/v1, /api/, '/v1/,/v1'", "/v1/, /, /v1/", "/v1, /api, /v1", "/v1, '', /v1"})
+    void rewritesAPrefixWithoutDoublingTheSlash(String prefix, String path, String matched) {
+        String rule = ("{'Matches': [{'Path': {'Match': 'prefix', 'Value': '%s'}}], 'Filters': {'URLRewrite': {'Path':"
+                        + " '%s'}}, 'Services': [{'Name': 'a'}]}")
+                .formatted(prefix, path);
+        List<Message> routes = routes(new ProxyResources(scenario(API, route("r", rule)), "gw"));
+
+        assertThat(routes).map(route -> route.string("match.prefix")).containsExactly(matched.split(","));
+        assertThat(routes).map(route -> route.string("route.prefix_rewrite")).containsOnly(path);
+    }
+
+    @Test
+    void takesTheLowestLimitOfTheRoutesAndThenTheGatewaysDefaults() {
+        String defaults =
+                "'Defaults': {'MaxConnections': 1, 'MaxPendingRequests': 2, 'PassiveHealthCheck': {'MaxFailures': 3,"
+                        + " 'MaxEjectionPercent': 4}}, 'Listeners'";
+        ProxyResources gateway = new ProxyResources(
+                scenario(
+                        API.replace("'Listeners'", defaults),
+                        route("r1", "{'Services': [{'Name': 'a', 'Limits': {'MaxConnections': 30}}, {'Name': 'b'}]}"),
+                        route(
+                                "r2",
+                                "{'Services': [{'Name': 'a', 'Limits': {'MaxConnections': 20, 'MaxPendingRequests':"
+                                        + " 0}}]}"),
+                        route(
+                                "r3",
+                                "{'Services': [{'Name': 'a', 'Limits': {'PassiveHealthCheck': {'MaxFailures': 5,"
+                                        + " 'Consecutive5xx': 6, 'ConsecutiveGatewayFailure': 7,"
+                                        + " 'EnforcingConsecutiveGatewayFailure': 8}}}]}")),
+                "gw");
+
+        assertThat(gateway.tree(CLUSTER, "a.").toString())
+                .contains(
+                        "max_connections=20",
+                        "max_pending_requests=2",
+                        "consecutive_5xx=6",
+                        " consecutive_gateway_failure=7",
+                        "enforcing_consecutive_gateway_failure=8")
+                .doesNotContain("max_ejection_percent");
+        assertThat(gateway.tree(CLUSTER, "b.").toString())
+                .contains("max_connections=1", "consecutive_5xx=3", "max_ejection_percent=4");
+    }
+
+    @Test
+    void servesItsOwnCertificateForItsHostsButNotForAServersName() {
+        String rule = "{'Services': [{'Name': 'a'}]}";
+        Scenario scenario = scenario(
+                        API.replace("'Listeners'", "'TLS': {'Enabled': true, 'TLSMinVersion': 'TLSv1_3'}, 'Listeners'"),
+                        route("r", rule)
+                                .replace("'Rules'", "'Hostnames': ['shop.example', 'server.dc1.consul'], 'Rules'"))
+                .override(
+                        new Input.Leaf(
+                                "gw", List.of("*.api-gateway.consul", "*.api-gateway.dc1.consul", "shop.example")),
+                        () -> new LeafCertificate("with hosts", "key"));
+        ProxyResources gateway = new ProxyResources(scenario, "gw");
+
+        assertThat(gateway.tree(LISTENER, "http").toString()).contains("with hosts", "TLSv1_3");
+        assertThat(gateway.problems()).singleElement().asString().contains("omits \"server.dc1.consul\"");
+    }
+
+    private static String routeWithCertificate(String name, String host, String resource) {
+        return route(
+                        name,
+                        "{'Services': [{'Name': '" + name + "', 'TLS': {'SDS': {'CertResource': '" + resource
+                                + "'}}}]}")
+                .replace("'Rules'", "'Hostnames': ['" + host + "'], 'Rules'");
+    }
+
+    @Test
+    void aRoutesCertificateOverridesTheListenersUnlessItConflicts() {
+        ProxyResources gateway = new ProxyResources(
+                scenario(
+                        API.replace(
+                                "'Port': 80,",
+                                "'Port': 80, 'TLS': {'SDS': {'ClusterName': 'vault', 'CertResource': 'shared'}},"),
+                        routeWithCertificate("a", "shop.example", "first"),
+                        routeWithCertificate("b", "shop.example", "second")),
+                "gw");
+
+        Message listener = gateway.tree(LISTENER, "http");
+        assertThat(serverNames(listener)).containsExactly("[shop.example]", "null");
+        assertThat(listener.messages("filter_chains").getFirst().toString())
+                .contains("name=first", "cluster_name=vault");
+        assertThat(listener.messages("filter_chains").getLast().toString()).contains("name=shared");
+        assertThat(routes(gateway))
+                .singleElement()
+                .extracting(route -> route.string("route.cluster"))
+                .asString()
+                .startsWith("a.");
+        assertThat(gateway.problems()).singleElement().asString().contains("http-route \"b\"", "conflicts");
+    }
+
+    @Test
+    void neverServesARouteWithACertificateInPlaintext() {
+        ProxyResources gateway =
+                new ProxyResources(scenario(API, routeWithCertificate("a", "shop.example", "first")), "gw");
+
+        assertThat(gateway.tree(ROUTE, "80").messages("virtual_hosts")).isEmpty();
+        assertThat(gateway.problems()).singleElement().asString().contains("does not terminate TLS");
+    }
+
+    @Test
+    void theMostSpecificHeaderLimitWins() {
+        String defaults = API.replace("'protocol': 'http'", "'protocol': 'http', 'max_request_headers_kb': 70");
+        String service = "{'config': {'Kind': 'service-defaults', 'Name': 'gw', 'MaxRequestHeadersKB': 80}}";
+        String route = route("r", "{'Services': [{'Name': 'a'}]}");
+        Map.of(
+                        scenario(defaults, route), 70,
+                        scenario(defaults, route, service), 80,
+                        scenario(
+                                        defaults.replace("'Port': 80,", "'Port': 80, 'MaxRequestHeadersKB': 90,"),
+                                        route,
+                                        service),
+                                90)
+                .forEach((scenario, limit) -> assertThat(new ProxyResources(scenario, "gw")
+                                .tree(LISTENER, "http")
+                                .toString())
+                        .contains("max_request_headers_kb=" + limit));
+    }
+
+    @Test
+    void renamesOrRemovesTheServerHeader() {
+        String route = route("r", "{'Services': [{'Name': 'a'}]}");
+        String renamed = API.replace("'protocol': 'http'", "'protocol': 'http', 'envoy_server_header_name': 'edge'");
+        ProxyResources removed = new ProxyResources(
+                scenario(renamed.replace("'edge'", "'edge', 'envoy_suppress_envoy_headers': true"), route), "gw");
+
+        assertThat(new ProxyResources(scenario(renamed, route), "gw")
+                        .tree(LISTENER, "http")
+                        .toString())
+                .contains("server_name=edge");
+        assertThat(removed.tree(LISTENER, "http").toString())
+                .contains("PASS_THROUGH")
+                .doesNotContain("edge");
+        assertThat(removed.tree(ROUTE, "80").toString()).contains("response_headers_to_remove=[server]");
     }
 
     @Test

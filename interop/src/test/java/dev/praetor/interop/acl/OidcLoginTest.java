@@ -61,7 +61,8 @@ class OidcLoginTest {
     private static void createMethod(String name, String redirect) {
         assertStatus(200, client.put("/v1/acl/auth-method" + AS_ROOT, """
             {"Name": "%s", "Type": "oidc", "DisplayName": "Example", "Description": "private", "MaxTokenTTL": "1h",
-             "Config": {"OIDCDiscoveryURL": "%s", "OIDCClientID": "%s", "OIDCClientSecret": "%s",
+             "Config": {"OIDCClientAssertion": null, "OIDCLogoutURL": "", "OIDCPostLogoutRedirectURIs": null,
+                        "OIDCDiscoveryURL": "%s", "OIDCClientID": "%s", "OIDCClientSecret": "%s",
               "AllowedRedirectURIs": ["%s"], "ClaimMappings": {"sub": "user"}, "ListClaimMappings": {"groups": "groups"}}}
             """.formatted(
                 name, provider.url(), MockIdentityProvider.CLIENT_ID, MockIdentityProvider.CLIENT_SECRET, redirect)));

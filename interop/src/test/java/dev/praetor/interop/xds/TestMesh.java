@@ -151,11 +151,13 @@ final class TestMesh implements AutoCloseable {
         envoy.destroyForcibly().onExit().join();
     }
 
-    /** Starts an HTTP server that responds with 200, and returns its port. */
+    /** Starts an HTTP server that responds with 200 and the path in {@code X-Path}, and returns its port. */
     int startApplication() throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             try (exchange) {
+                exchange.getResponseHeaders()
+                        .set("X-Path", exchange.getRequestURI().getPath());
                 exchange.sendResponseHeaders(200, -1);
             }
         });

@@ -113,6 +113,8 @@ public final class CentralConfig {
         UpstreamDefaults.put(config, "max_inbound_connections", Math.max(0L, service.maxInboundConnections()));
         UpstreamDefaults.put(config, "local_connect_timeout_ms", Math.max(0L, service.localConnectTimeoutMs()));
         UpstreamDefaults.put(config, "local_request_timeout_ms", Math.max(0L, service.localRequestTimeoutMs()));
+        UpstreamDefaults.put(
+                config, "max_request_headers_kb", (long) Objects.requireNonNullElse(service.maxRequestHeadersKb(), 0));
         return config.isEmpty() ? null : Collections.unmodifiableMap(config);
     }
 }

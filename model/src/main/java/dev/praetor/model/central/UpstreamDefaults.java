@@ -119,6 +119,9 @@ final class UpstreamDefaults {
         putOptional(map, "MaxConnections", limits.maxConnections());
         putOptional(map, "MaxPendingRequests", limits.maxPendingRequests());
         putOptional(map, "MaxConcurrentRequests", limits.maxConcurrentRequests());
+        if (limits.passiveHealthCheck() != null) {
+            map.put("PassiveHealthCheck", toMap(limits.passiveHealthCheck()));
+        }
         return Collections.unmodifiableMap(map);
     }
 
@@ -128,6 +131,9 @@ final class UpstreamDefaults {
         put(map, "MaxFailures", check.maxFailures());
         putOptional(map, "EnforcingConsecutive5xx", check.enforcingConsecutive5xx());
         putOptional(map, "MaxEjectionPercent", check.maxEjectionPercent());
+        putOptional(map, "Consecutive5xx", check.consecutive5xx());
+        putOptional(map, "ConsecutiveGatewayFailure", check.consecutiveGatewayFailure());
+        putOptional(map, "EnforcingConsecutiveGatewayFailure", check.enforcingConsecutiveGatewayFailure());
         if (check.baseEjectionTime() != null) {
             map.put("BaseEjectionTime", check.baseEjectionTime().toNanos());
         }

@@ -20,6 +20,12 @@ public final class EntryReader {
     /** Server-set fields, accepted so that a response can be written back unchanged. */
     private static final Set<String> INDEXES = Set.of("CreateIndex", "ModifyIndex", "Hash");
 
+    /** Fields of Consul Enterprise. Current clients send some of them with every entry, as null. */
+    private static final Set<String> ENTERPRISE_FIELDS =
+            Set.of("ExtAuthz", "ExtProc", "Credential", "CredentialInjection");
+
+    private static final Set<String> ENTERPRISE_KINDS = Set.of("rate-limit", "inference-gateway");
+
     private EntryReader() {}
 
     /**
@@ -42,9 +48,10 @@ public final class EntryReader {
         }
         EntryKind kind = EntryKind.of(text);
         if (kind == null) {
-            throw new JsonException("invalid config entry kind: " + text);
+            throw new JsonException("invalid config entry kind: " + text
+                    + (ENTERPRISE_KINDS.contains(text) ? ", which requires Consul Enterprise" : ""));
         }
-        LooseValue<ConfigEntry> result = LooseReader.read(fields, kind.codec());
+        LooseValue<ConfigEntry> result = LooseReader.read(fields, kind.codec(), ENTERPRISE_FIELDS);
         requireKnown(result.unknownKeys());
         return result.value();
     }
@@ -77,6 +84,10 @@ public final class EntryReader {
     private static String reason(String key) {
         if (key.toLowerCase(Locale.ROOT).endsWith("namespace")) {
             return ", namespaces are a consul enterprise feature";
+        }
+        String field = key.substring(key.lastIndexOf('.') + 1).replace("_", "");
+        if (ENTERPRISE_FIELDS.stream().anyMatch(field::equalsIgnoreCase)) {
+            return ", which requires Consul Enterprise";
         }
         return key.contains(".JWT.") ? ", api-gateway jwt validation is a consul enterprise feature" : "";
     }

@@ -13,4 +13,8 @@ public final class Protocols {
     public static boolean isHttp(String protocol) {
         return HTTP.contains(protocol);
     }
+
+    public static boolean isHttp2(String protocol) {
+        return protocol.equals("http2") || protocol.equals("grpc");
+    }
 }

@@ -7,6 +7,8 @@ import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.model.request.WriteRequest;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -27,6 +29,27 @@ public record LeafRequest(String privateKeyPem, String csrPem) {
      */
     public static boolean isHostName(String name) {
         return name.length() <= MAX_HOST_LENGTH && HOST_NAME.matcher(name).matches();
+    }
+
+    /** Returns whether a DNS name may match {@code server.<datacenter>.<domain>}, which the CA does not sign. */
+    public static boolean mayNameAServer(String name, String domain) {
+        String suffix = "." + domain.toLowerCase(Locale.ROOT);
+        String host = name.toLowerCase(Locale.ROOT);
+        host = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+        if (!host.endsWith(suffix)) {
+            return false;
+        }
+        List<String> labels =
+                List.of(host.substring(0, host.length() - suffix.length()).split("\\.", -1));
+        // Gateways serve *.ingress.<domain> and *.api-gateway.<domain>.
+        boolean wildcard = labels.size() == 2
+                && labels.getFirst().contains("*")
+                && !Set.of("ingress", "api-gateway").contains(labels.getLast());
+        // A service may be named "server", as in server.service.<domain>.
+        boolean literal = labels.size() >= 2
+                && labels.get(labels.size() - 2).equals("server")
+                && !Set.of("ingress", "api-gateway", "service", "virtual").contains(labels.getLast());
+        return wildcard || literal;
     }
 
     /**

@@ -59,6 +59,9 @@ public record Feature(String name) {
     /** The settings that the cluster owns. */
     public static final Feature SETTINGS = new Feature("settings");
 
+    /** The config entry fields that Consul added after 1.21.4, and HTTP/2 listeners of API gateways. */
+    public static final Feature PROXY_OPTIONS = new Feature("proxy-options");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }

@@ -22,6 +22,7 @@ public final class Features {
             Feature.ZONES,
             Feature.OIDC,
             Feature.PORTS,
+            Feature.PROXY_OPTIONS,
             Feature.TOKEN_NAMES);
 
     private Features() {}

@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ public final class LooseReader implements JsonReader {
     /** How many errors, and how many unknown keys, are reported. The rest is dropped to bound memory. */
     private static final int MAX_REPORTED = 100;
 
+    private final Set<String> unsupported;
     private final List<String> errors = new ArrayList<>();
     private final List<String> unknownKeys = new ArrayList<>();
     private final Deque<Frame> frames = new ArrayDeque<>();
@@ -43,8 +45,9 @@ public final class LooseReader implements JsonReader {
     private record Frame(
             JsonFields fields, Iterator<? extends Map.Entry<?, ?>> entries, String path, List<String> unknownKeys) {}
 
-    private LooseReader(@Nullable Object value) {
+    private LooseReader(@Nullable Object value, Set<String> unsupported) {
         this.next = value;
+        this.unsupported = unsupported;
     }
 
     /**
@@ -54,7 +57,16 @@ public final class LooseReader implements JsonReader {
      * @throws JsonException listing the type mismatches
      */
     public static <T> LooseValue<T> read(@Nullable Object value, Codec<T> codec) {
-        LooseReader in = new LooseReader(value);
+        return read(value, codec, Set.of());
+    }
+
+    /**
+     * Like {@link #read(Object, Codec)}.
+     *
+     * @param unsupported keys that match no field, but count as unknown only if their value is not null or empty
+     */
+    public static <T> LooseValue<T> read(@Nullable Object value, Codec<T> codec, Set<String> unsupported) {
+        LooseReader in = new LooseReader(value, unsupported);
         T read = in.value(codec.zero(), codec);
         if (!in.errors.isEmpty()) {
             Collections.sort(in.errors);
@@ -100,7 +112,9 @@ public final class LooseReader implements JsonReader {
                 found = frame.fields.findIgnoreCase(key.replace("_", ""));
             }
             if (found == null) {
-                report(frame.unknownKeys, childPath(frame.path, Excerpt.of(key)));
+                if (!unsupported.contains(key) || !isEmpty(entry.getValue())) {
+                    report(frame.unknownKeys, childPath(frame.path, Excerpt.of(key)));
+                }
             } else if (found.index() != JsonFields.DROPPED) {
                 path = childPath(frame.path, frame.fields.name(found.index()));
                 next = entry.getValue();
@@ -110,6 +124,10 @@ public final class LooseReader implements JsonReader {
         frame.unknownKeys.forEach(key -> report(unknownKeys, key));
         frames.pop();
         return -1;
+    }
+
+    private static boolean isEmpty(@Nullable Object value) {
+        return value == null || value.equals(List.of()) || value.equals(Map.of());
     }
 
     private static String childPath(String path, String key) {

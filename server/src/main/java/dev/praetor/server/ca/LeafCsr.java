@@ -18,7 +18,6 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,24 +160,8 @@ record LeafCsr(SigningRequest request, SpiffeId id) {
      * connections, so such a leaf could impersonate a server.
      */
     private static void rejectServerNames(SubjectNames names, String domain) {
-        String suffix = "." + domain.toLowerCase(Locale.ROOT);
         for (String name : names.dnsNames()) {
-            String host = name.toLowerCase(Locale.ROOT);
-            host = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
-            if (!host.endsWith(suffix)) {
-                continue;
-            }
-            List<String> labels =
-                    List.of(host.substring(0, host.length() - suffix.length()).split("\\.", -1));
-            // Ingress gateways serve *.ingress.<domain>.
-            boolean wildcard = labels.size() == 2
-                    && labels.getFirst().contains("*")
-                    && !labels.getLast().equals("ingress");
-            // A service may be named "server", as in server.service.<domain>.
-            boolean literal = labels.size() >= 2
-                    && labels.get(labels.size() - 2).equals("server")
-                    && !Set.of("ingress", "service", "virtual").contains(labels.getLast());
-            if (wildcard || literal) {
+            if (LeafRequest.mayNameAServer(name, domain)) {
                 throw new RpcException(
                         ErrorCode.INVALID_CSR, "CSR SAN does not allow the server name " + GoQuote.quote(name));
             }

@@ -5,6 +5,9 @@ import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.agentless.ClusterRegistration;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.NewerOptions;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.command.Command;
@@ -24,6 +27,10 @@ public final class GatedFields {
             case ClusterRegistration registration when hasPorts(registration.service()) -> Feature.PORTS;
             case TxnRequest transaction when hasPorts(transaction) -> Feature.PORTS;
             case ACLTokenBatchSetRequest batch when hasNames(batch.tokens()) -> Feature.TOKEN_NAMES;
+            case ConfigEntryRequest write when NewerOptions.areUsedBy(write.entry()) -> Feature.PROXY_OPTIONS;
+            case ConfigBatchRequest batch
+            when batch.writesOrEmpty().stream().anyMatch(write -> NewerOptions.areUsedBy(write.entry())) ->
+                Feature.PROXY_OPTIONS;
             default -> type.feature();
         };
         return new Command(type, request, feature);

@@ -10,6 +10,7 @@ import dev.praetor.model.config.entry.MeshConfigEntry;
 import dev.praetor.model.config.entry.MeshConfigEntryBuilder;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
+import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
@@ -67,7 +68,7 @@ final class ConfigEntryPlan {
 
         Command command() {
             String operation = deletes ? ConfigEntryRequest.DELETE : ConfigEntryRequest.UPSERT;
-            return new Command(
+            return GatedFields.command(
                     MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", operation, entry, Responses.NO_TOKEN));
         }
     }
@@ -100,7 +101,7 @@ final class ConfigEntryPlan {
         }
         ConfigBatchRequest batch = tryTogether(trial, remaining);
         if (batch != null) {
-            commands.add(new Command(ConfigEntryStateModule.CONFIG_BATCH, batch));
+            commands.add(GatedFields.command(ConfigEntryStateModule.CONFIG_BATCH, batch));
             remaining.removeIf(change -> !change.deletes());
             moveValid(trial, remaining, commands);
         }

@@ -55,7 +55,7 @@ public final class GatewayLinks {
     private static final String WILDCARD = "*";
     private static final String SERVERS = "consul";
     private static final List<String> KINDS = List.of(INGRESS, TERMINATING);
-    private static final Comparator<GatewayService> ORDER = Comparator.comparing(
+    static final Comparator<GatewayService> ORDER = Comparator.comparing(
                     (GatewayService link) -> Names.lower(link.service().name()))
             .thenComparingInt(GatewayService::port);
 
@@ -65,7 +65,7 @@ public final class GatewayLinks {
     /** Covers everything that links depend on. The protocol of a service depends on entries of several kinds. */
     static final Interest INTEREST = new Interest.AnyOf(ENTRIES_AND_INSTANCES);
 
-    private static final int LINK_BYTES = 256;
+    static final int LINK_BYTES = 256;
 
     private GatewayLinks() {}
 
@@ -102,7 +102,7 @@ public final class GatewayLinks {
     }
 
     /** Wildcards multiply gateways and listeners by services. */
-    private static Budget readBudget() {
+    static Budget readBudget() {
         return Budget.of(
                 HeapShare.GATEWAY_LINKS.bytes(),
                 "the list of gateway services",
@@ -219,7 +219,7 @@ public final class GatewayLinks {
         }
     }
 
-    private static GatewayServiceBuilder link(ConfigEntry entry, String service) {
+    static GatewayServiceBuilder link(ConfigEntry entry, String service) {
         @Unsigned long written = entry.raftIndex().modifyIndex();
         return new GatewayServiceBuilder()
                 .gateway(new ServiceName(entry.name()))

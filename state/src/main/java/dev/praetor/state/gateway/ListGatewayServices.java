@@ -1,5 +1,6 @@
 package dev.praetor.state.gateway;
 
+import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.GatewayService;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
@@ -7,12 +8,14 @@ import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Interest;
 import java.util.List;
 
-/** Lists the services of an ingress or terminating gateway, sorted by name and port. */
+/** Lists the services of a gateway, sorted by name and port. */
 public record ListGatewayServices(String gateway) implements Query<List<GatewayService>> {
 
     @Override
     public Indexed<List<GatewayService>> run(StateSnapshot snapshot) {
-        return snapshot.indexed(GatewayLinks.index(snapshot), GatewayLinks.of(snapshot, gateway));
+        return snapshot.indexed(
+                GatewayLinks.index(snapshot),
+                Lists.concat(GatewayLinks.of(snapshot, gateway), ApiGatewayLinks.of(snapshot, gateway)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.praetor.model.config.entry;
 
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
@@ -11,4 +12,12 @@ import org.jspecify.annotations.Nullable;
 public record MeshDirectionalTLSConfig(
         @Key("TLSMinVersion") @OmitEmpty String tlsMinVersion,
         @Key("TLSMaxVersion") @OmitEmpty String tlsMaxVersion,
-        @OmitEmpty @Nullable List<String> cipherSuites) {}
+        @OmitEmpty @Nullable List<String> cipherSuites,
+
+        @Addition(json = true) @OmitEmpty @Key("ECDHCurves") @Nullable
+        List<String> ecdhCurves) {
+
+    public MeshDirectionalTLSConfig {
+        ecdhCurves = ecdhCurves == null || ecdhCurves.isEmpty() ? null : ecdhCurves;
+    }
+}

@@ -7,6 +7,7 @@ import dev.praetor.model.catalog.TransparentProxyConfig;
 import dev.praetor.model.filter.Filterable;
 import dev.praetor.model.filter.NotFilterable;
 import dev.praetor.model.request.RaftIndex;
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
@@ -45,12 +46,19 @@ public record ServiceConfigEntry(
         @OmitEmpty String balanceInboundConnections,
         @OmitEmpty @Nullable RateLimits rateLimits,
         @OmitEmpty @Nullable List<EnvoyExtension> envoyExtensions,
+
+        @Addition(json = true) @OmitEmpty @NotFilterable @Key("MaxRequestHeadersKB") @Nullable
+        Integer maxRequestHeadersKb,
+
         @OmitEmpty @Nullable Map<String, String> meta,
         @NotFilterable @Unsigned long hash,
         @Inline RaftIndex raftIndex)
         implements ConfigEntry {
 
     public static final String KIND = "service-defaults";
+
+    /** Envoy rejects a listener with a higher limit on request headers. */
+    public static final int MAX_REQUEST_HEADERS_KB = 8192;
 
     public ServiceConfigEntry {
         kind = KIND;

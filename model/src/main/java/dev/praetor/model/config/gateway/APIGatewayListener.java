@@ -1,5 +1,6 @@
 package dev.praetor.model.config.gateway;
 
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
 import dev.praetor.model.wire.OmitEmpty;
@@ -14,4 +15,7 @@ public record APIGatewayListener(
         String protocol,
         @Key("TLS") APIGatewayTLSConfiguration tls,
         @OmitEmpty @Nullable APIGatewayPolicy override,
-        @Key("Default") @OmitEmpty @Nullable APIGatewayPolicy defaults) {}
+        @Key("Default") @OmitEmpty @Nullable APIGatewayPolicy defaults,
+
+        @Addition(json = true) @OmitEmpty @Key("MaxRequestHeadersKB") @Nullable
+        Integer maxRequestHeadersKb) {}

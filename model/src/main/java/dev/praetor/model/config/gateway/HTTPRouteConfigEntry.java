@@ -1,5 +1,6 @@
 package dev.praetor.model.config.gateway;
 
+import dev.praetor.base.Lists;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.entry.Status;
@@ -34,6 +35,13 @@ public record HTTPRouteConfigEntry(
 
     public HTTPRouteConfigEntry {
         kind = KIND;
+    }
+
+    /** Returns the services of all rules, with repetitions. */
+    public List<HTTPService> services() {
+        return Lists.orEmpty(rules).stream()
+                .flatMap(rule -> Lists.orEmpty(rule.services()).stream())
+                .toList();
     }
 
     @Override

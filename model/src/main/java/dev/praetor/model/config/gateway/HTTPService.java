@@ -1,6 +1,10 @@
 package dev.praetor.model.config.gateway;
 
+import dev.praetor.model.config.entry.UpstreamLimits;
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.Key;
+import dev.praetor.model.wire.OmitEmpty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 @GoStruct("HTTPService")
 public record HTTPService(
-        String name, @Nullable Integer weight, HTTPFilters filters, HTTPResponseFilters responseFilters) {
+        String name,
+        @Nullable Integer weight,
+        HTTPFilters filters,
+        HTTPResponseFilters responseFilters,
+
+        @Addition(json = true) @OmitEmpty @Key("TLS") @Nullable
+        GatewayServiceTLSConfig tls,
+
+        @Addition(json = true) @OmitEmpty @Nullable UpstreamLimits limits)
+        implements RouteService {
 
     /**
      * Returns the services of a rule with the weights that apply. An omitted or negative weight counts as 1. So do the
@@ -20,8 +33,9 @@ public record HTTPService(
     public static List<HTTPService> withEffectiveWeights(List<HTTPService> services) {
         boolean allZero = services.stream().allMatch(service -> service.share() == 0);
         return services.stream()
-                .map(service -> new HTTPService(
-                        service.name, allZero ? 1 : service.share(), service.filters, service.responseFilters))
+                .map(service -> HTTPServiceBuilder.from(service)
+                        .weight(allZero ? 1 : service.share())
+                        .build())
                 .toList();
     }
 

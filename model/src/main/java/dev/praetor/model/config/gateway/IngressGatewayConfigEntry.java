@@ -1,6 +1,8 @@
 package dev.praetor.model.config.gateway;
 
+import dev.praetor.base.Lists;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.entry.PassiveHealthCheck;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -9,6 +11,8 @@ import dev.praetor.model.wire.OmitEmpty;
 import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An {@code ingress-gateway} entry, which defines listeners for traffic entering the mesh. */
@@ -28,6 +32,17 @@ public record IngressGatewayConfigEntry(
 
     public IngressGatewayConfigEntry {
         kind = KIND;
+    }
+
+    /** Returns the passive health checks of the defaults and of all services. */
+    public List<PassiveHealthCheck> passiveHealthChecks() {
+        return Stream.concat(
+                        Stream.ofNullable(defaults).map(IngressServiceConfig::passiveHealthCheck),
+                        Lists.orEmpty(listeners).stream()
+                                .flatMap(listener -> Lists.orEmpty(listener.services()).stream())
+                                .map(IngressService::passiveHealthCheck))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     @Override

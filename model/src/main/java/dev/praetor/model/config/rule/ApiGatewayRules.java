@@ -3,6 +3,7 @@ package dev.praetor.model.config.rule;
 import static dev.praetor.base.Lists.orEmpty;
 
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntryBuilder;
@@ -10,12 +11,16 @@ import dev.praetor.model.config.gateway.APIGatewayListener;
 import dev.praetor.model.config.gateway.APIGatewayListenerBuilder;
 import dev.praetor.model.config.gateway.APIGatewayTLSConfiguration;
 import dev.praetor.model.config.gateway.FileSystemCertificateConfigEntry;
+import dev.praetor.model.config.gateway.GatewayTLSConfig;
+import dev.praetor.model.config.gateway.GatewayTLSConfigCodec;
 import dev.praetor.model.config.gateway.InlineCertificateConfigEntry;
+import dev.praetor.model.config.gateway.ListenerTls;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Rules for {@code api-gateway}. */
@@ -37,7 +42,13 @@ final class ApiGatewayRules {
         EntryValidation.require(!listeners.isEmpty(), "api gateway must have at least one listener");
         requireNames(listeners);
         requirePorts(listeners);
-        listeners.forEach(ApiGatewayRules::require);
+        GatewayTLSConfig defaults = Objects.requireNonNullElse(entry.tls(), GatewayTLSConfigCodec.ZERO);
+        TlsRules.require(defaults.tlsMinVersion(), defaults.tlsMaxVersion(), defaults.cipherSuites());
+        LimitRules.require("Defaults", entry.defaults());
+        for (APIGatewayListener listener : listeners) {
+            require(listener);
+            requireTls(listener.name(), listener.tls(), ListenerTls.of(entry.tls(), listener.tls()));
+        }
         return entry;
     }
 
@@ -51,7 +62,8 @@ final class ApiGatewayRules {
                                 certificate -> Routes.withKind(certificate, InlineCertificateConfigEntry.KIND)),
                         tls.maxVersion(),
                         tls.minVersion(),
-                        tls.cipherSuites()))
+                        tls.cipherSuites(),
+                        tls.sds()))
                 .build();
     }
 
@@ -82,7 +94,10 @@ final class ApiGatewayRules {
             EntryValidation.require(
                     previous == null
                             || previous.hostname().equals(listener.hostname())
-                                    && previous.protocol().equals(listener.protocol()),
+                                    && previous.protocol().equals(listener.protocol())
+                                    && Objects.equals(
+                                            previous.tls().sds(), listener.tls().sds())
+                                    && Objects.equals(previous.maxRequestHeadersKb(), listener.maxRequestHeadersKb()),
                     "listeners " + GoQuote.quote(previous == null ? "" : previous.name()) + " and "
                             + GoQuote.quote(listener.name()) + " cannot be merged");
         }
@@ -90,8 +105,9 @@ final class ApiGatewayRules {
 
     private static void require(APIGatewayListener listener) {
         boolean tcp = listener.protocol().equals("tcp");
+        // The message is that of Consul 1.21, which lacks http2 and grpc.
         EntryValidation.require(
-                tcp || listener.protocol().equals("http"),
+                tcp || Protocols.isHttp(listener.protocol()),
                 "unsupported listener protocol " + GoQuote.quote(listener.protocol())
                         + ", must be one of 'tcp', or 'http'");
         EntryValidation.require(
@@ -111,6 +127,19 @@ final class ApiGatewayRules {
                             + ", must be 'file-system-certificate' or 'inline-certificate'");
             EntryValidation.require(!certificate.name().isEmpty(), "certificate reference must have a name");
         }
-        TlsRules.require(tls.minVersion(), tls.maxVersion(), tls.cipherSuites());
+        LimitRules.requireHeaderLimit(listener.maxRequestHeadersKb());
+    }
+
+    private static void requireTls(String listener, APIGatewayTLSConfiguration own, ListenerTls merged) {
+        TlsRules.require(own.minVersion(), own.maxVersion(), own.cipherSuites());
+        TlsRules.require(merged.limits().tlsMinVersion(), merged.limits().tlsMaxVersion(), own.cipherSuites());
+        String subject = "listener " + GoQuote.quote(listener) + ": ";
+        EntryValidation.require(
+                own.sds() == null || merged.certificates().isEmpty(),
+                subject + "TLS.SDS and TLS.Certificates are mutually exclusive");
+        EntryValidation.require(own.sds() == null || merged.usesSds(), subject + "TLS.SDS needs a CertResource");
+        EntryValidation.require(
+                !merged.usesSds() || !merged.sds().clusterName().isEmpty(),
+                subject + "TLS.SDS needs a ClusterName, on the listener or on the gateway");
     }
 }

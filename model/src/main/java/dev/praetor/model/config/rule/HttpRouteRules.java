@@ -35,6 +35,7 @@ final class HttpRouteRules {
                     EntryValidation.isDomainName(host), "host " + quoted + " must be a valid DNS hostname");
             EntryValidation.require(!host.contains(EntryValidation.ALL), "host " + quoted + " must not be a wildcard");
         }
+        Routes.requireServices(entry.services());
         Routes.requireParents(entry.parents());
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         List<HTTPRouteRule> rules = orEmpty(entry.rules());

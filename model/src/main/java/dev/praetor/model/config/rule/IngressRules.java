@@ -5,6 +5,7 @@ import static dev.praetor.base.Lists.orEmpty;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.entry.HTTPHeaderModifiers;
+import dev.praetor.model.config.entry.PassiveHealthCheck;
 import dev.praetor.model.config.gateway.GatewayTLSConfig;
 import dev.praetor.model.config.gateway.IngressGatewayConfigEntry;
 import dev.praetor.model.config.gateway.IngressGatewayConfigEntryBuilder;
@@ -29,6 +30,10 @@ final class IngressRules {
                 .build();
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         requireTls(entry.tls());
+        for (PassiveHealthCheck check : entry.passiveHealthChecks()) {
+            String error = LimitRules.consecutiveError(check);
+            EntryValidation.require(error.isEmpty(), "passive health check " + error);
+        }
         Set<Integer> ports = new HashSet<>();
         for (IngressListener listener : orEmpty(entry.listeners())) {
             EntryValidation.require(

@@ -1,5 +1,7 @@
 package dev.praetor.model.config.rule;
 
+import dev.praetor.base.Lists;
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.entry.MeshConfigEntry;
 import dev.praetor.model.config.entry.MeshDirectionalTLSConfig;
 import dev.praetor.model.config.entry.MeshHTTPConfig;
@@ -18,6 +20,8 @@ final class MeshRules {
             "UNESCAPE_AND_FORWARD");
 
     private static final List<String> UNDERSCORE_ACTIONS = List.of("ALLOW", "REJECT_REQUEST", "DROP_HEADER");
+
+    private static final List<String> CURVES = List.of("X25519MLKEM768", "X25519", "P-256", "P-384", "P-521");
 
     private MeshRules() {}
 
@@ -40,6 +44,12 @@ final class MeshRules {
         if (tls != null) {
             String error = TlsRules.error(tls.tlsMinVersion(), tls.tlsMaxVersion(), tls.cipherSuites());
             EntryValidation.require(error.isEmpty(), "error in " + direction + " TLS configuration: " + error);
+            for (String curve : Lists.orEmpty(tls.ecdhCurves())) {
+                EntryValidation.require(
+                        CURVES.contains(curve),
+                        "error in " + direction + " TLS configuration: unsupported ECDH curve " + GoQuote.quote(curve)
+                                + ", please specify one of " + CURVES);
+            }
         }
     }
 

@@ -5,6 +5,8 @@ import static dev.praetor.base.Lists.orEmpty;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
+import dev.praetor.model.config.gateway.GatewayTLSSDSConfig;
+import dev.praetor.model.config.gateway.RouteService;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +26,24 @@ final class Routes {
 
     static @Nullable List<ResourceReference> normalizeParents(@Nullable List<ResourceReference> parents) {
         return EntryValidation.mapEach(parents, parent -> withKind(parent, APIGatewayConfigEntry.KIND));
+    }
+
+    /** A certificate belongs to the route's host names, so all services that name one must agree. */
+    static void requireServices(List<? extends RouteService> services) {
+        GatewayTLSSDSConfig first = null;
+        for (RouteService service : services) {
+            String subject = "service " + GoQuote.quote(service.name()) + ": ";
+            LimitRules.require(subject + "Limits", service.limits());
+            GatewayTLSSDSConfig certificate = service.certificate();
+            if (certificate != null) {
+                EntryValidation.require(
+                        !certificate.certResource().isEmpty(), subject + "TLS.SDS needs a CertResource");
+                EntryValidation.require(
+                        first == null || first.equals(certificate),
+                        subject + "TLS.SDS conflicts with that of another service of this route");
+                first = certificate;
+            }
+        }
     }
 
     static void requireParents(@Nullable List<ResourceReference> parents) {

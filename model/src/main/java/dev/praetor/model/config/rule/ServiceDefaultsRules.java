@@ -5,13 +5,11 @@ import static dev.praetor.base.Lists.orEmpty;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoErrors;
 import dev.praetor.model.config.entry.DestinationConfig;
-import dev.praetor.model.config.entry.PassiveHealthCheck;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
 import dev.praetor.model.config.entry.UpstreamConfig;
 import dev.praetor.model.config.entry.UpstreamConfigBuilder;
 import dev.praetor.model.config.entry.UpstreamConfiguration;
-import dev.praetor.model.config.entry.UpstreamLimits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +23,6 @@ final class ServiceDefaultsRules {
     private static final Set<String> PROTOCOLS = Set.of("", "tcp", "http", "http2", "grpc");
     private static final Set<String> BALANCE_MODES = Set.of("", "exact_balance");
     private static final int MAX_PORT = 65_535;
-    private static final int PERCENT = 100;
 
     private ServiceDefaultsRules() {}
 
@@ -39,6 +36,7 @@ final class ServiceDefaultsRules {
                 !entry.name().equals(EntryValidation.ALL),
                 "service-defaults name must be the name of a service, and not a wildcard");
         MutualTls.requireMode(entry.mutualTlsMode());
+        LimitRules.requireHeaderLimit(entry.maxRequestHeadersKb());
         EntryValidation.requireNoErrors(errors(entry));
         return entry;
     }
@@ -114,51 +112,13 @@ final class ServiceDefaultsRules {
 
     private static String settingsError(UpstreamConfig upstream) {
         List<String> errors = new ArrayList<>();
-        if (upstream.passiveHealthCheck() != null) {
-            String error = checkError(upstream.passiveHealthCheck());
-            if (!error.isEmpty()) {
-                errors.add("passive health check " + error);
-            }
-        }
-        if (upstream.limits() != null) {
-            String error = limitError(upstream.limits());
-            if (!error.isEmpty()) {
-                errors.add(error + " cannot be negative");
-            }
-        }
+        errors.add(LimitRules.error(upstream.passiveHealthCheck()));
+        errors.add(LimitRules.error(upstream.limits()));
+        errors.removeIf(String::isEmpty);
         if (!BALANCE_MODES.contains(upstream.balanceOutboundConnections())) {
             errors.add("invalid value for balance_outbound_connections: " + upstream.balanceOutboundConnections());
         }
         return errors.isEmpty() ? "" : GoErrors.format(errors);
-    }
-
-    private static String checkError(PassiveHealthCheck check) {
-        if (check.interval().isNegative()) {
-            return "interval cannot be negative";
-        }
-        if (check.enforcingConsecutive5xx() != null && check.enforcingConsecutive5xx() > PERCENT) {
-            return "enforcing_consecutive_5xx must be a percentage between 0 and 100";
-        }
-        if (check.maxEjectionPercent() != null && check.maxEjectionPercent() > PERCENT) {
-            return "max_ejection_percent must be a percentage between 0 and 100";
-        }
-        return check.baseEjectionTime() != null && check.baseEjectionTime().isNegative()
-                ? "base_ejection_time cannot be negative"
-                : "";
-    }
-
-    private static String limitError(UpstreamLimits limits) {
-        if (isNegative(limits.maxConnections())) {
-            return "max connections";
-        }
-        if (isNegative(limits.maxPendingRequests())) {
-            return "max pending requests";
-        }
-        return isNegative(limits.maxConcurrentRequests()) ? "max concurrent requests" : "";
-    }
-
-    private static boolean isNegative(@Nullable Integer limit) {
-        return limit != null && limit < 0;
     }
 
     private static void addDestinationErrors(DestinationConfig destination, List<String> errors) {

@@ -15,6 +15,7 @@ final class TcpRouteRules {
                 .parents(Routes.normalizeParents(input.parents()))
                 .build();
         EntryValidation.require(orEmpty(entry.services()).size() <= 1, "tcp-route currently only supports one service");
+        Routes.requireServices(orEmpty(entry.services()));
         Routes.requireParents(entry.parents());
         EntryValidation.requireNoErrors(EntryValidation.metaErrors(entry.meta()));
         return entry;

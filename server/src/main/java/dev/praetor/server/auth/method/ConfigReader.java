@@ -50,6 +50,10 @@ final class ConfigReader {
         };
     }
 
+    void skip(String name) {
+        consume(name);
+    }
+
     /** Returns an empty string if absent. */
     String string(String name) {
         return string(name, consume(name));

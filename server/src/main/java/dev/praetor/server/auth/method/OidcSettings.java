@@ -33,6 +33,10 @@ record OidcSettings(
             "NotBeforeLeeway",
             "ClockSkewLeeway");
 
+    /** Features of Consul Enterprise, whose keys current Go clients send with zero values. */
+    private static final List<String> UNSUPPORTED =
+            List.of("OIDCClientAssertion", "OIDCLogoutURL", "OIDCPostLogoutRedirectURIs");
+
     /**
      * @throws MethodException for errors that can be found without a network request
      */
@@ -47,6 +51,12 @@ record OidcSettings(
             if (reader.isSet(key)) {
                 throw new MethodException("'" + key + "' must not be set for type \"oidc\"");
             }
+        }
+        for (String key : UNSUPPORTED) {
+            if (reader.isSet(key)) {
+                throw new MethodException("'" + key + "' is not supported; remove it");
+            }
+            reader.skip(key);
         }
         String clientId = reader.string("OIDCClientID");
         String clientSecret = reader.string("OIDCClientSecret");

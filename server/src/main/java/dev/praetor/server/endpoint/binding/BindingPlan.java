@@ -8,6 +8,7 @@ import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryHash;
 import dev.praetor.model.config.EntryId;
 import dev.praetor.model.config.EntryLookup;
+import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.RecordingLookup;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
@@ -255,12 +256,22 @@ final class BindingPlan {
                 "use fewer parents, listeners or services, or shorter names");
         Map<String, BitSet> matched = new HashMap<>();
         Conditions conditions = new Conditions();
-        boolean accepted = accept(route, chains, conditions);
+        boolean http2 = route.protocol().equals("http")
+                && route.parents().stream()
+                        .map(parent -> gateways.apply(parent.name()))
+                        .anyMatch(gateway -> gateway != null && gateway.hasHttp2Listener());
+        boolean accepted = accept(route, http2, chains, conditions);
+        Route needs = accepted
+                        && route.services().stream()
+                                .anyMatch(service ->
+                                        Protocols.isHttp2(chains.apply(service).protocol()))
+                ? route.overHttp2()
+                : route;
         for (ResourceReference parent : route.parents()) {
             GatewayBinding gateway = gateways.apply(parent.name());
             BitSet listeners = matched.computeIfAbsent(parent.name(), _ -> new BitSet());
             String error =
-                    gateway == null ? null : gateway.match(route, accepted, parent.sectionName(), listeners, budget);
+                    gateway == null ? null : gateway.match(needs, accepted, parent.sectionName(), listeners, budget);
             budget.charge((long) Conditions.CONDITION_BYTES + (error == null ? 0 : error.length()));
             if (gateway == null) {
                 conditions.set("Bound", false, "GatewayNotFound", "gateway was not found", parent);
@@ -280,7 +291,8 @@ final class BindingPlan {
         return conditions;
     }
 
-    private static boolean accept(Route route, Function<String, Summary> chains, Conditions conditions) {
+    /** @param http2 whether a parent has a listener for services that speak HTTP/2 */
+    private static boolean accept(Route route, boolean http2, Function<String, Summary> chains, Conditions conditions) {
         if (route.services().isEmpty()) {
             conditions.set(
                     "Accepted",
@@ -292,7 +304,9 @@ final class BindingPlan {
         }
         for (String service : route.services()) {
             Summary chain = chains.apply(service);
-            if (chain.error() != null || !chain.protocol().equals(route.protocol())) {
+            boolean reachable =
+                    chain.protocol().equals(route.protocol()) || http2 && Protocols.isHttp2(chain.protocol());
+            if (chain.error() != null || !reachable) {
                 conditions.set(
                         "Accepted",
                         false,

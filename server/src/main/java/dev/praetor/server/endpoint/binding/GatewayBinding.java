@@ -6,6 +6,7 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.model.config.EntryLookup;
+import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.config.gateway.APIGatewayListener;
@@ -41,6 +42,8 @@ final class GatewayBinding {
 
     /** A gateway with a missing certificate gets no routes, so that it never serves them without TLS. */
     private final boolean accepted;
+
+    private final boolean hasHttp2Listener;
 
     /** The positions of the listeners that each section name selects. */
     private final Map<String, List<Integer>> sections = new HashMap<>();
@@ -95,6 +98,8 @@ final class GatewayBinding {
             exceeded = e;
         }
         oversized = exceeded;
+        hasHttp2Listener = listeners.stream()
+                .anyMatch(listener -> Protocols.isHttp2(listener.config().protocol()));
         accepted = exceeded == null && listeners.stream().allMatch(listener -> listener.missingCertificate() == null);
     }
 
@@ -111,6 +116,10 @@ final class GatewayBinding {
 
     APIGatewayConfigEntry gateway() {
         return gateway;
+    }
+
+    boolean hasHttp2Listener() {
+        return hasHttp2Listener;
     }
 
     private static String shorten(String name) {
@@ -146,7 +155,7 @@ final class GatewayBinding {
             if (!route.matchesHost(listener.config().hostname())) {
                 // The grammar is Consul's; clients may match on the message.
                 error = prefix + "listener " + name + " is does not have any hostnames that match the route";
-            } else if (listener.config().protocol().equals(route.protocol())) {
+            } else if (route.suits(listener.config().protocol())) {
                 matched.set(position);
                 bound = true;
             } else if (!section.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.praetor.server.endpoint.binding;
 
 import static dev.praetor.base.Lists.orEmpty;
 
+import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.entry.ResourceReference;
@@ -40,17 +41,27 @@ record Route(
 
     static Route of(ConfigEntry entry) {
         if (entry instanceof HTTPRouteConfigEntry http) {
-            List<String> services = orEmpty(http.rules()).stream()
-                    .flatMap(rule -> orEmpty(rule.services()).stream())
-                    .map(HTTPService::name)
-                    .distinct()
-                    .toList();
+            List<String> services =
+                    http.services().stream().map(HTTPService::name).distinct().toList();
             return new Route(http, "http", orEmpty(http.parents()), services, orEmpty(http.hostnames()));
         }
         TCPRouteConfigEntry tcp = (TCPRouteConfigEntry) entry;
         List<String> services =
                 orEmpty(tcp.services()).stream().map(TCPService::name).toList();
         return new Route(tcp, "tcp", orEmpty(tcp.parents()), services, List.of());
+    }
+
+    /** Returns this HTTP route for services that speak HTTP/2, which limits it to listeners that do. */
+    Route overHttp2() {
+        return new Route(entry, "http2", parents, services, hostnames);
+    }
+
+    boolean suits(String listenerProtocol) {
+        return switch (protocol) {
+            case "http" -> Protocols.isHttp(listenerProtocol);
+            case "http2" -> Protocols.isHttp2(listenerProtocol);
+            default -> protocol.equals(listenerProtocol);
+        };
     }
 
     ResourceReference reference() {

@@ -23,6 +23,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.config.WithThreshold;
+import dev.praetor.state.gateway.ApiGatewayLinks;
 import dev.praetor.state.gateway.GatewayLinks;
 import dev.praetor.state.gateway.ListServiceGateways;
 import dev.praetor.state.interest.Query;
@@ -52,7 +53,11 @@ public record HealthServiceNodes(Watches watches, DistanceSorter sorter)
         Matching matching = Matching.of(request);
         Scope scope = Scope.ofPeer(request.peerName());
         Query<List<CheckServiceNode>> query = request.ingress()
-                ? new ListServiceGateways(request.serviceName(), GatewayLinks.INGRESS)
+                ? new ListServiceGateways(
+                        request.serviceName(),
+                        request.serviceKind().equals(ApiGatewayLinks.KIND)
+                                ? ApiGatewayLinks.KIND
+                                : GatewayLinks.INGRESS)
                 : TerminatingGateways.health(scope, request.serviceName(), request.connect());
         // Ingress gateways and a peer's instances do not belong to the local service of that name.
         boolean protectable =

@@ -16,12 +16,14 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.entry.ResourceReference;
 import dev.praetor.model.config.gateway.BoundAPIGatewayConfigEntry;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.FindEntries;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.table.StateReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,6 +130,24 @@ class ApiGatewayControllerTest {
 
         write("service-defaults", "raw", Map.of("Protocol", "http"));
         assertThat(boundRoutes()).containsExactly("bad", "good");
+    }
+
+    @Test
+    void aGrpcServiceNeedsAnHttp2ListenerAndTheGatedFeature() {
+        write("service-defaults", "rpc", Map.of("Protocol", "grpc"));
+        write("service-defaults", "web", Map.of("Protocol", "http"));
+        gateway(Map.of("Protocol", "http"));
+        httpRoute("rpc", "a.example", "rpc");
+        httpRoute("web", "b.example", "web");
+        assertThat(boundRoutes()).containsExactly("web");
+        assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.PROXY_OPTIONS))
+                .isFalse();
+
+        gateway(Map.of("Protocol", "grpc"));
+
+        assertThat(boundRoutes()).containsExactly("rpc", "web");
+        assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.PROXY_OPTIONS))
+                .isTrue();
     }
 
     /** Otherwise the status would change the index between a client's read and its check-and-set. */

@@ -9,7 +9,7 @@ public sealed interface Lookup {
      * @param tag the required tag, or empty for any
      * @param connect whether to return the service's mesh endpoints instead
      * @param canonical whether the name has a canonical form, which makes its responses worth caching
-     * @param ingress whether to return the service's ingress gateways instead
+     * @param gatewayKind if not empty, the kind of the service's gateways to return instead
      * @param peer the peer that exports the service; empty for a local one
      * @param port the name of the port to return; empty for the default port
      */
@@ -19,23 +19,23 @@ public sealed interface Lookup {
             String datacenter,
             boolean connect,
             boolean canonical,
-            boolean ingress,
+            String gatewayKind,
             String peer,
             String port)
             implements Lookup {
 
         public Service(
-                String name, String tag, String datacenter, boolean connect, boolean canonical, boolean ingress) {
-            this(name, tag, datacenter, connect, canonical, ingress, "", "");
+                String name, String tag, String datacenter, boolean connect, boolean canonical, String gatewayKind) {
+            this(name, tag, datacenter, connect, canonical, gatewayKind, "", "");
         }
 
         public Service(String name, String tag, String datacenter, boolean connect, boolean canonical) {
-            this(name, tag, datacenter, connect, canonical, false);
+            this(name, tag, datacenter, connect, canonical, "");
         }
 
         /** Selects a named port. The response is not cached, because a client can query any number of port names. */
         Service withPort(String portName) {
-            return new Service(name, tag, datacenter, connect, false, ingress, peer, portName);
+            return new Service(name, tag, datacenter, connect, false, gatewayKind, peer, portName);
         }
     }
 

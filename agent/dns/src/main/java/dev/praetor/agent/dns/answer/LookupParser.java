@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class LookupParser {
 
     private static final Set<String> KINDS =
-            Set.of("service", "connect", "virtual", "ingress", "node", "query", "addr");
+            Set.of("service", "connect", "virtual", "ingress", "api-gateway", "node", "query", "addr");
 
     private static final String PORT = "port";
 
@@ -104,7 +104,7 @@ public final class LookupParser {
         if (kind.equals("service") && isPeer(locality)) {
             Lookup.Service local = service(subject, localDatacenter, false);
             return new Lookup.Service(
-                    local.name(), local.tag(), localDatacenter, false, false, false, locality.getFirst(), "");
+                    local.name(), local.tag(), localDatacenter, false, false, "", locality.getFirst(), "");
         }
         if (datacenter == null) {
             return NOT_FOUND;
@@ -112,7 +112,8 @@ public final class LookupParser {
         return switch (kind) {
             case "service" -> service(subject, datacenter, locality.size() <= 1);
             case "connect" -> new Lookup.Service(subject.getLast(), "", datacenter, true, false);
-            case "ingress" -> new Lookup.Service(subject.getLast(), "", datacenter, false, false, true);
+            case "ingress" -> new Lookup.Service(subject.getLast(), "", datacenter, false, false, "ingress-gateway");
+            case "api-gateway" -> new Lookup.Service(subject.getLast(), "", datacenter, false, false, kind);
             case "node" -> new Lookup.Node(String.join(".", subject), datacenter);
             case "query" -> locality.size() > 1 ? NOT_FOUND : new Lookup.Prepared(query(subject), datacenter);
             default -> NOT_FOUND;

@@ -6,6 +6,7 @@ import dev.praetor.agent.cache.Cached;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.answer.Lookup;
 import dev.praetor.agent.wan.WanAddresses;
+import dev.praetor.base.Lists;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.CheckServiceNode;
@@ -15,6 +16,7 @@ import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.IndexedServiceNodes;
 import dev.praetor.model.catalog.IndexedServices;
 import dev.praetor.model.catalog.NodeServices;
+import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
@@ -102,10 +104,13 @@ final class CatalogReads {
                                 .tagFilter(tagged)
                                 .healthFilterType(healthFilter)
                                 .connect(lookup.connect())
-                                .ingress(lookup.ingress())
+                                .ingress(!lookup.gatewayKind().isEmpty())
+                                .serviceKind(lookup.gatewayKind())
                                 .options(queryOptions)
                                 .build(),
                         IndexedCheckServiceNodes::meta)
+                .map(response ->
+                        lookup.gatewayKind().equals(APIGatewayConfigEntry.KIND) ? onlyApiGateways(response) : response)
                 .map(response -> usesLanAddresses(lookup.datacenter())
                         ? response
                         : new RpcResponse<>(
@@ -113,6 +118,17 @@ final class CatalogReads {
                                         withWanAddresses(response.value().nodes()),
                                         response.value().meta()),
                                 Encodings.NONE));
+    }
+
+    /** Consul's servers and older ones ignore the kind, and return ingress gateways. */
+    private static RpcResponse<IndexedCheckServiceNodes> onlyApiGateways(
+            RpcResponse<IndexedCheckServiceNodes> response) {
+        List<CheckServiceNode> gateways = Lists.orEmpty(response.value().nodes()).stream()
+                .filter(instance ->
+                        instance.service() != null && instance.service().kind().equals(APIGatewayConfigEntry.KIND))
+                .toList();
+        return new RpcResponse<>(
+                new IndexedCheckServiceNodes(gateways, response.value().meta()), Encodings.NONE);
     }
 
     /** Whether addresses in this datacenter are used without WAN address translation. */

@@ -24,7 +24,7 @@ final class EmptyNonTerminals {
     static boolean mayExist(Lookup.Service lookup) {
         return !lookup.connect()
                 && lookup.peer().isEmpty()
-                && !lookup.ingress()
+                && lookup.gatewayKind().isEmpty()
                 && (!lookup.tag().isEmpty() || lookup.name().startsWith("_"));
     }
 

@@ -64,7 +64,7 @@ final class LookupParserTest {
         }
         assertThat(parse("web.connect.p.peer")).isInstanceOf(Lookup.Service.class);
         assertThat(parse("v1.web.service.p.peer"))
-                .isEqualTo(new Lookup.Service("web", "v1", "dc1", false, false, false, "p", ""));
+                .isEqualTo(new Lookup.Service("web", "v1", "dc1", false, false, "", "p", ""));
         assertThat(parse("n1.node.p.peer")).isEqualTo(new Lookup.Node("n1", "dc1", "p"));
         assertThat(parse("x.virtual")).isEqualTo(new Lookup.Virtual("x", ""));
         assertThat(parse("x.virtual.default.ns")).isEqualTo(new Lookup.NotFound());

@@ -1,0 +1,60 @@
+package dev.praetor.envoy.gateway;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.input.Input;
+import dev.praetor.envoy.input.Proxy;
+import dev.praetor.model.connect.LeafRequest;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/** Chooses the DNS names of a gateway's own certificate. */
+final class LeafNames {
+
+    /** Keeps the signing request below the CA's limit. */
+    private static final int MAX_CHARACTERS = 32_000;
+
+    private LeafNames() {}
+
+    /** Returns the wildcards for the DNS lookups of one kind, such as {@code *.ingress.consul}. */
+    static List<String> wildcards(Gateway gateway, String kind) {
+        return domains(gateway).stream()
+                .flatMap(domain -> Stream.of(domain, gateway.datacenter() + "." + domain))
+                .map(suffix -> "*." + kind + "." + suffix)
+                .toList();
+    }
+
+    /** Leaves out the host names that the CA would reject, because one route must not stop the whole gateway. */
+    static List<String> ofApiGateway(Gateway gateway, SortedSet<String> hosts) {
+        Set<String> names = new LinkedHashSet<>(wildcards(gateway, Proxy.API_GATEWAY));
+        List<String> domains = domains(gateway);
+        int characters = 0;
+        for (String host : hosts) {
+            characters += host.length() + 4;
+            if (characters > MAX_CHARACTERS) {
+                gateway.manifest()
+                        .warn("the gateway's certificate omits the host names from " + GoQuote.quote(host)
+                                + " on, which exceed " + MAX_CHARACTERS
+                                + " characters; give the listener its own certificates");
+                break;
+            }
+            if (host.contains(".peering.") && host.contains(".consul")
+                    || domains.stream().anyMatch(domain -> LeafRequest.mayNameAServer(host, domain))) {
+                gateway.manifest()
+                        .warn("the gateway's certificate omits " + GoQuote.quote(host) + ", which may name a server");
+            } else if (!host.equals("*")) {
+                names.add(host);
+            }
+        }
+        return List.copyOf(names);
+    }
+
+    /** A name in a certificate must not end in a dot. */
+    private static List<String> domains(Gateway gateway) {
+        return gateway.reader().get(new Input.DnsDomains()).stream()
+                .map(absolute -> absolute.substring(0, absolute.length() - 1))
+                .toList();
+    }
+}
