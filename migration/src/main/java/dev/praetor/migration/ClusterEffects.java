@@ -53,10 +53,16 @@ final class ClusterEffects implements Effects {
 
     private volatile String token = "";
 
-    ClusterEffects(Standby standby, ServerContext context, Dialer dialer, Router router, long term) {
+    ClusterEffects(
+            ConsulMembership membership,
+            Standby standby,
+            ServerContext context,
+            Dialer dialer,
+            Router router,
+            long term) {
         this.cluster = standby.cluster();
         this.consul = standby.consul();
-        this.membership = new ConsulMembership(consul, context);
+        this.membership = membership;
         this.self =
                 new RaftServer(context.settings().nodeId(), context.settings().serverAddress());
         this.raft = new ConsulRaftClient(dialer, self);

@@ -2,10 +2,16 @@ package dev.praetor.migration;
 
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.cluster.MismatchTag;
 import dev.praetor.migration.plan.ConsulView;
+import dev.praetor.migration.preflight.CatalogPreflight;
+import dev.praetor.migration.preflight.Preflight;
 import dev.praetor.migration.preflight.RpcPreflight;
+import dev.praetor.migration.settings.SettingsPreflight;
+import dev.praetor.migration.settings.SettingsSources;
 import dev.praetor.migration.standby.ConsulServers;
 import dev.praetor.migration.standby.Replies;
+import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.operator.RaftStats;
@@ -18,9 +24,12 @@ import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,8 +44,11 @@ final class ConsulMembership {
     private final ConsulServers consul;
     private final ServerContext context;
     private final long rejoinDeadline;
+    private final SettingsSources settings;
+    private final AtomicReference<List<String>> warnings = new AtomicReference<>(List.of());
 
-    ConsulMembership(ConsulServers consul, ServerContext context) {
+    ConsulMembership(ConsulServers consul, ServerContext context, SettingsSources settings) {
+        this.settings = settings;
         this.consul = consul;
         this.context = context;
         this.rejoinDeadline = System.nanoTime() + REJOIN_WAIT.toNanos();
@@ -74,6 +86,7 @@ final class ConsulMembership {
                         + context.settings().nodeName() + " as a Raft peer yet; try again");
             }
         }
+        checkSettingsAndCatalog(servers, token);
         return servers.stream()
                 .map(server -> new ConsulServerLog(server.id(), server.name(), server.raftAddress(), 0, 0))
                 .toList();
@@ -105,6 +118,30 @@ final class ConsulMembership {
                 log,
                 Objects.requireNonNullElse(peers, List.of()),
                 leader.equals(address.hostAndPort()));
+    }
+
+    private void checkSettingsAndCatalog(List<ServerMember> servers, String token) throws IOException {
+        List<Finding> findings = new ArrayList<>();
+        findings.add(new SettingsPreflight(context, consul, settings).check(servers, token));
+        Optional<String> refusal = Preflight.refusal(findings);
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
+        findings.addAll(new CatalogPreflight(context, consul).check(servers, token));
+        warnings.set(findings.stream()
+                .filter(finding -> finding.level().equals("warn"))
+                .map(finding -> finding.message() + ". " + finding.fix())
+                .toList());
+    }
+
+    /** Returns the warnings of the last preflight, once. */
+    List<String> takeWarnings() {
+        return warnings.getAndSet(List.of());
+    }
+
+    /** Names the standbys that do not relay because of a setting. */
+    List<String> mismatches() {
+        return MismatchTag.describe(context.pools().lan().members());
     }
 
     /** Returns the IDs of the voters in a server's own configuration. Blocks. */

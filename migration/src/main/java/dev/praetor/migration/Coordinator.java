@@ -3,6 +3,7 @@ package dev.praetor.migration;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.migration.plan.MoveRequest;
+import dev.praetor.migration.settings.SettingsSources;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
@@ -13,6 +14,7 @@ import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link Migration} whenever this server is Praetor's leader. Thread-safe. */
@@ -20,11 +22,14 @@ public final class Coordinator implements ServerModule, MigrationControl {
 
     private final Standby standby;
     private final Dialer dialer;
+    private final SettingsSources settings;
+    private volatile @Nullable ConsulMembership membership;
     private final Router router;
     private volatile @Nullable MigrationDriver driver;
 
     /** @param router calls the cluster that has the current state, including its peering methods */
-    public Coordinator(Standby standby, Dialer dialer, Router router) {
+    public Coordinator(Standby standby, Dialer dialer, SettingsSources settings, Router router) {
+        this.settings = settings;
         this.standby = standby;
         this.dialer = dialer;
         this.router = router;
@@ -36,8 +41,10 @@ public final class Coordinator implements ServerModule, MigrationControl {
         registry.raftTask("migration", _ -> new LeaderTask() {
             @Override
             public void start(long term) {
+                ConsulMembership consul = new ConsulMembership(standby.consul(), context, settings);
+                membership = consul;
                 MigrationDriver started = new MigrationDriver(
-                        new ClusterEffects(standby, context, dialer, router, term),
+                        new ClusterEffects(consul, standby, context, dialer, router, term),
                         context.clock(),
                         context.timers(),
                         () -> standby.inspectionGate().admit(term));
@@ -60,12 +67,17 @@ public final class Coordinator implements ServerModule, MigrationControl {
 
     @Override
     public MigrationStatus status() {
-        return driver().status();
+        MigrationStatus status = driver().status();
+        return standby.relays()
+                ? status.withWarnings(Objects.requireNonNull(membership).mismatches())
+                : status;
     }
 
     @Override
     public Reply<MigrationStatus> run(MigrationRequest request) {
-        return submit(request, false);
+        return submit(request, false)
+                .map(status ->
+                        status.withWarnings(Objects.requireNonNull(membership).takeWarnings()));
     }
 
     @Override

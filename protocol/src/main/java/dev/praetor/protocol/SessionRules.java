@@ -9,6 +9,8 @@ import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Stateless session validation (semantics.md section 3, http-api.md row 87). */
@@ -20,6 +22,7 @@ public final class SessionRules {
     public static final String DELETE = "delete";
 
     private static final Duration MAX_TTL = Duration.ofHours(24);
+    private static final Pattern TTL_RANGE = Pattern.compile("must be between \\[([^=]+)=");
 
     private SessionRules() {}
 
@@ -63,6 +66,16 @@ public final class SessionRules {
         if (!parsed.isZero() && (parsed.compareTo(minTtl) < 0 || parsed.compareTo(MAX_TTL) > 0)) {
             throw new RpcException("Invalid Session TTL '" + parsed.toNanos() + "', must be between ["
                     + GoDuration.format(minTtl) + "=" + GoDuration.format(MAX_TTL) + "]");
+        }
+    }
+
+    /** Returns the minimum that an error of {@link #requireValidTtl} states, or null for any other error. */
+    public static @Nullable Duration minTtlIn(String error) {
+        Matcher range = TTL_RANGE.matcher(error);
+        try {
+            return range.find() ? GoDuration.parse(range.group(1)) : null;
+        } catch (GoParseException malformed) {
+            return null;
         }
     }
 

@@ -13,6 +13,7 @@ import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.mesh.leaf.Watch;
 import dev.praetor.migration.Coordinator;
+import dev.praetor.migration.settings.SettingsGuard;
 import dev.praetor.migration.standby.PeerPipes;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.connect.CARoot;
@@ -38,6 +39,7 @@ final class MigrationModule {
     private static final Logger log = LoggerFactory.getLogger("agent.server.migration");
 
     private final Standby standby;
+    private final SettingsGuard guard;
     private final ServerNode node;
     private final ServerNetwork network;
     private final ConsulPeering router;
@@ -66,7 +68,9 @@ final class MigrationModule {
                         agent.config.remoteAcls(),
                         agent.access.observer(),
                         agent.host.fatal()));
-        Coordinator coordinator = new Coordinator(standby, network.dialer(), new Router() {
+        StandbySettings compared = new StandbySettings(agent, gossip);
+        guard = new SettingsGuard(standby, compared, compared, agent.clock, agent.timers, agent.blocking);
+        Coordinator coordinator = new Coordinator(standby, network.dialer(), compared, new Router() {
             @Override
             public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
                 // The router needs the server, which needs the coordinator.
@@ -87,6 +91,7 @@ final class MigrationModule {
         ServerAddress self = Objects.requireNonNull(gossip.servers().server(agent.nodeId));
         router = new ConsulPeering(
                 node.router(), standby::relays, network.dialer(), () -> self, standby.times(), agent.timers);
+        guard.start();
     }
 
     ServerNode node() {
@@ -134,6 +139,7 @@ final class MigrationModule {
     }
 
     void close() {
+        guard.close();
         if (rootsWatch != null) {
             rootsWatch.close();
         }

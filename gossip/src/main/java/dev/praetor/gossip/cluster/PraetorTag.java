@@ -41,6 +41,7 @@ public final class PraetorTag {
         Map<String, String> visible = new TreeMap<>(tags);
         visible.remove(TAG);
         visible.remove(BUILD_TAG);
+        visible.remove(MismatchTag.TAG);
         visible.remove(CapacityTag.TAG);
         visible.remove(EnrollmentTag.TAG);
         visible.remove(EstablishedTag.TAG);

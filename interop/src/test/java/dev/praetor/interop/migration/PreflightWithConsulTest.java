@@ -53,31 +53,24 @@ final class PreflightWithConsulTest {
     }
 
     @Test
-    void refusesAStandbyThatWouldDisableAcls() {
+    void aWeakerStandbyStopsAndADifferentOneIsRefused() {
         try (MigratingDatacenter datacenter = new MigratingDatacenter(directory)) {
             Machine consul = datacenter.startConsul(1).getFirst();
             Machine standby = datacenter.startStandbys(1).getFirst();
             standby.kill();
-            standby.configure("acl { enabled = false }").start();
-            eventually(() -> assertThat(consul.get("/v1/agent/members")).contains("\"acls\":\"0\""));
-
-            datacenter.assertRefused("acl.enabled is true on Consul's servers");
-        }
-    }
-
-    @Test
-    void allowsByDefaultOnlyIfConsulDoes() {
-        String allow = "acl { default_policy = \"allow\" }";
-        try (MigratingDatacenter datacenter = new MigratingDatacenter(directory)) {
-            Machine consul = datacenter.startConsul(1).getFirst();
-            Machine standby = datacenter.startStandbys(1).getFirst();
-            standby.kill();
-            standby.configure(allow).start();
-            eventually(() -> assertThatThrownBy(() -> datacenter.migrate("run"))
-                    .hasMessageContaining("but Consul denies anonymous writes"));
+            standby.configure("acl { default_policy = \"allow\" }").start();
+            eventually(() -> assertThat(standby.isRunning()).isFalse());
+            assertThat(standby.log()).contains("this standby stops, because acl.default_policy is \"deny\"");
 
             consul.kill();
-            consul.configure(allow).start();
+            consul.configure("acl { default_policy = \"allow\" } session_ttl_min = \"5s\"")
+                    .start();
+            standby.start();
+            eventually(() -> assertThatThrownBy(() -> datacenter.migrate("run"))
+                    .hasMessageContaining("session_ttl_min is \"5s\" on dc1-consul1"));
+
+            standby.kill();
+            standby.configure("session_ttl_min = \"5s\"").start();
             eventually(() -> datacenter.migrate("run"));
         }
     }

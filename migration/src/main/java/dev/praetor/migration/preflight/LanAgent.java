@@ -16,7 +16,7 @@ public record LanAgent(String name, Map<String, String> tags, MemberStatus statu
         return status != MemberStatus.LEFT && !tag("build").endsWith(":" + Version.REVISION);
     }
 
-    boolean isConsulServer() {
+    public boolean isConsulServer() {
         return runsConsul() && tag("role").equals(Pools.SERVER_ROLE);
     }
 

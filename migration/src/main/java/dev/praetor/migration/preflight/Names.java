@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Lists names in a finding. */
-final class Names {
+public final class Names {
     private static final int SHOWN = 7;
 
     private Names() {}
 
-    static String join(List<String> names) {
+    public static String join(List<String> names) {
         String first = names.stream().sorted().limit(SHOWN).collect(Collectors.joining(", "));
         return names.size() > SHOWN ? first + " and " + (names.size() - SHOWN) + " more" : first;
     }

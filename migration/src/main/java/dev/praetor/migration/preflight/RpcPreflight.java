@@ -3,9 +3,6 @@ package dev.praetor.migration.preflight;
 import dev.praetor.base.Lists;
 import dev.praetor.gossip.Pool;
 import dev.praetor.migration.standby.ConsulServers;
-import dev.praetor.model.acl.ACLAuthorizationResponse;
-import dev.praetor.model.acl.RemoteACLAuthorizationRequest;
-import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.config.ConfigEntryQuery;
@@ -18,7 +15,6 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
-import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.FederationMethods;
@@ -30,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,32 +55,12 @@ public record RpcPreflight(ServerContext context, ConsulServers consul, ServerAd
                 Preflight.ca(provider),
                 Preflight.topology(peersThroughGateways(options), enrollsInSecondary && provider.equals("consul")),
                 Preflight.federation(gatewayMeta(consul.query(server, FederationMethods.LIST, request))));
-        rejectLaxerDefaultPolicy();
     }
 
     private static void require(Finding... findings) throws IOException {
         Optional<String> refusal = Preflight.refusal(List.of(findings));
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
-        }
-    }
-
-    /** No RPC reports Consul's default policy, so this tests whether the anonymous token may write anything. */
-    private void rejectLaxerDefaultPolicy() throws IOException {
-        if (!context.settings().acl().enabled() || !context.settings().acl().allowByDefault()) {
-            return;
-        }
-        List<ACLAuthorizationRequest> writes = Stream.of(
-                        "agent", "event", "key", "keyring", "node", "operator", "query", "service", "session")
-                .map(resource ->
-                        new ACLAuthorizationRequest(resource, context.settings().nodeId(), "write"))
-                .toList();
-        var anonymous =
-                new RemoteACLAuthorizationRequest(context.datacenter(), writes, new QueryOptionsBuilder().build());
-        if (consul.query(server, AclMethods.AUTHORIZE, anonymous).stream().noneMatch(ACLAuthorizationResponse::allow)) {
-            throw new IOException(
-                    "acl.default_policy is \"allow\" on " + context.settings().nodeName()
-                            + ", but Consul denies anonymous writes; set it to \"deny\" on every standby");
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.praetor.migration.preflight;
 
+import dev.praetor.model.catalog.LocalityCodec;
+import dev.praetor.model.catalog.Node;
 import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.migration.ServerRegistrations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +27,34 @@ public final class Warnings {
                         "Sessions on " + Names.join(owners) + " end when those servers leave",
                         "Point their applications at client agents or the new servers, and let them create new"
                                 + " sessions");
+    }
+
+    /** Names the services and checks that are registered on Consul's servers. */
+    public static Finding services(List<ServerRegistrations> servers) {
+        String found = ServerRegistrations.describe(servers);
+        return found.isEmpty()
+                ? Finding.ok("services", "No service or check is registered on a Consul server")
+                : Finding.warn("services", found, ServerRegistrations.ADVICE);
+    }
+
+    /**
+     * Names the nodes whose locality is lost, because Consul's snapshots omit it.
+     *
+     * @param agents the names of the LAN pool's members, which register their locality again
+     */
+    public static Finding locality(List<Node> nodes, Set<String> agents) {
+        List<String> lost = nodes.stream()
+                .filter(node -> node.locality() != null
+                        && !node.locality().equals(LocalityCodec.ZERO)
+                        && !agents.contains(node.node()))
+                .map(Node::node)
+                .toList();
+        return lost.isEmpty()
+                ? Finding.ok("locality", "No node without an agent has a locality")
+                : Finding.warn(
+                        "locality",
+                        "Consul's snapshots omit the Locality of these nodes, which have no agent: " + Names.join(lost),
+                        "Save /v1/catalog/nodes from Consul, and register these nodes again after the takeover");
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,9 @@ final class ConsulLeader {
 
     @GuardedBy("this")
     private int generation;
+
+    @GuardedBy("this")
+    private Predicate<String> admitted = _ -> true;
 
     ConsulLeader(String nodeName, LanServers servers, CallClient client, Clock clock) {
         this.nodeName = nodeName;
@@ -116,6 +120,12 @@ final class ConsulLeader {
         reachable.remove(server);
     }
 
+    /** Uses only the servers with these IDs. The next request drops the others. */
+    synchronized void restrictTo(Predicate<String> ids) {
+        admitted = ids;
+        polledNanos = clock.nanoTime() - CONFIRM_INTERVAL.toNanos();
+    }
+
     /** Forgets the leader and the polls in flight, because it may have been fenced since. */
     synchronized void forget() {
         leader = null;
@@ -131,8 +141,9 @@ final class ConsulLeader {
             }
             polledNanos = clock.nanoTime();
             polledIn = generation;
+            Predicate<String> usable = admitted;
             servers.alive().stream()
-                    .filter(server -> !PraetorTag.isSet(server.member()))
+                    .filter(server -> !PraetorTag.isSet(server.member()) && usable.test(server.id()))
                     .forEach(server -> targets.add(server.rpcAddress()));
             reachable.keySet().retainAll(targets);
             leader = targets.contains(leader) ? leader : null;

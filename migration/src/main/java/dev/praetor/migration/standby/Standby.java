@@ -30,6 +30,7 @@ import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.migration.MigrationStateModule;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -124,6 +125,11 @@ public final class Standby implements Relay {
 
     public PeerPipes peers() {
         return peers;
+    }
+
+    /** Restricts the Consul servers that requests are relayed to, by their IDs. Does not block. */
+    public void relayOnlyTo(Set<String> ids) {
+        leader.restrictTo(ids::contains);
     }
 
     /** Returns the timeouts of relayed RPCs. */

@@ -29,6 +29,7 @@ import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.members.ServerTags;
 import dev.praetor.server.module.LogObserver;
+import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.server.settings.ServerSettings;
@@ -63,10 +64,11 @@ final class TwoClusters implements AutoCloseable {
     static final CallOrigin ORIGIN =
             new CallOrigin(new InetSocketAddress(InetAddress.getLoopbackAddress(), 100), false);
 
-    private final ManualClock clock = new ManualClock();
+    final ManualClock clock = new ManualClock();
     private final Executor executor = SerialExecutor.draining("test", Runnable::run);
     private final Map<Integer, ServerNode> nodes = new HashMap<>();
     private final Map<Integer, Standby> standbys = new HashMap<>();
+    private final Map<Integer, ServerContext> contexts = new HashMap<>();
 
     final ManualTimers timers = new ManualTimers(clock);
     final dev.praetor.consensus.local.LocalCluster raft = raft(1, 2, 3);
@@ -101,6 +103,10 @@ final class TwoClusters implements AutoCloseable {
 
     Standby standby(int port) {
         return Objects.requireNonNull(standbys.get(port));
+    }
+
+    ServerContext context(int port) {
+        return Objects.requireNonNull(contexts.get(port));
     }
 
     void restartAll(boolean migrating) {
@@ -160,7 +166,8 @@ final class TwoClusters implements AutoCloseable {
                         id(port), port == CONSUL ? raft(CONSUL) : raft, machine, listener, executor),
                 standby == null
                         ? ServerExtensions.NONE
-                        : ServerExtensions.NONE.migrating(standby, null, List.of(standby)));
+                        : ServerExtensions.NONE.migrating(
+                                standby, null, List.of(standby, (_, context) -> contexts.put(port, context))));
         nodes.put(port, node);
         ports.put(port, node.calls());
     }

@@ -63,6 +63,8 @@ public enum ErrorCode {
     LEGACY_INTENTION_API("cannot use legacy intention API *"),
 
     MESH_DISABLED(CaErrors.DISABLED),
+    ENROLLMENT_DISABLED(
+            "AutoEncrypt.AllowTLS must be enabled in order to use this endpoint", "Auto Config is disabled"),
     CA_NOT_INITIALIZED(CaErrors.NOT_INITIALIZED),
     CA_STATE_READ_ONLY(CaErrors.STATE_READ_ONLY),
     INVALID_CSR(

@@ -4,6 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IssuedCert;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ public interface Enrollment {
 
         @Override
         public Reply<Bytes> autoConfig(Bytes request, Credentials credentials) {
-            return Reply.failed(new RpcException("Auto Config is disabled"));
+            return Reply.failed(new RpcException(ErrorCode.ENROLLMENT_DISABLED, "Auto Config is disabled"));
         }
     };
 

@@ -11,6 +11,7 @@ import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.DialListener;
 import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.client.PlaintextProbe;
 import dev.praetor.rpc.client.PoolSettings;
 import dev.praetor.rpc.support.Calls;
 import dev.praetor.rpc.support.FakeCalls;
@@ -23,6 +24,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -111,6 +113,8 @@ class SecurePortTest {
                 assertThat(peer.isHungUp()).isTrue();
             }
         }
+        assertThat(PlaintextProbe.isAccepted(InetAddress.getLoopbackAddress(), server.address()))
+                .isFalse();
         assertThat(calls.seen).isEmpty();
     }
 
@@ -120,6 +124,8 @@ class SecurePortTest {
 
         assertThat(Calls.get(pool(TransportSecurity.PLAIN).call(server, "Test.Echo", BODY, LONG)))
                 .isEqualTo(BODY);
+        assertThat(PlaintextProbe.isAccepted(InetAddress.getLoopbackAddress(), server.address()))
+                .isTrue();
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Clock;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
+import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.gossip.cluster.EstablishedTag;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,6 +84,11 @@ public final class Advertisement implements PoolListener {
     @GuardedBy("this")
     private OptionalLong servingSince = OptionalLong.empty();
 
+    @GuardedBy("this")
+    private boolean approved;
+
+    private final CompletableFuture<Void> firstAdvertised = new CompletableFuture<>();
+
     /**
      * Does not update the pools yet.
      *
@@ -93,12 +100,15 @@ public final class Advertisement implements PoolListener {
         this(datacenter, tags, pools, willJoin, clock, false);
     }
 
-    /** Creates the advertisement of a server that migrates from Consul, and so never hides from its servers. */
+    /**
+     * Creates the advertisement of a server that migrates from Consul. If its first join finds a live Consul server, it
+     * keeps the reserved role until {@link #approve}. It never hides again, because Consul's agents would keep it.
+     */
     public static Advertisement besideConsul(String datacenter, Map<String, String> tags, PoolControl pools) {
         Map<String, String> own = new TreeMap<>(tags);
         // Consul does not add a second server in bootstrap mode as a peer.
         own.remove("bootstrap");
-        return new Advertisement(datacenter, own, pools, false, Clock.SYSTEM, true);
+        return new Advertisement(datacenter, own, pools, true, Clock.SYSTEM, true);
     }
 
     private Advertisement(
@@ -137,6 +147,27 @@ public final class Advertisement implements PoolListener {
     public synchronized void onJoinAttempted() {
         joinAttempted = true;
         refresh();
+    }
+
+    /** Lets a server that migrates from Consul advertise itself beside Consul's servers. */
+    public synchronized void approve() {
+        approved = true;
+        refresh();
+    }
+
+    /** Runs a task once a server that started with the reserved role has advertised itself. It must not block. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for the task.
+    public void onceAdvertised(Runnable task) {
+        firstAdvertised.thenRun(task);
+    }
+
+    @GuardedBy("this")
+    private boolean awaitsApproval() {
+        return besideConsul
+                && !approved
+                && !advertised
+                && ForeignServers.among(pools.members(), datacenter).stream()
+                        .anyMatch(server -> server.status() == MemberStatus.ALIVE);
     }
 
     /** Sets a LAN tag, or removes it if the value is empty. */
@@ -194,7 +225,7 @@ public final class Advertisement implements PoolListener {
                             ? "the last non-Praetor server has left; advertising this server again"
                             : "this cluster is established; advertising this server despite a non-Praetor server");
         }
-        advertise(!hidden && joinAttempted);
+        advertise(!hidden && joinAttempted && !awaitsApproval());
         if (hidden != wasHidden) {
             pools.setWanPresence(!hidden);
         }
@@ -231,6 +262,9 @@ public final class Advertisement implements PoolListener {
         if (enabled != advertised) {
             advertised = enabled;
             pools.setLanTags(currentTags());
+            if (enabled) {
+                firstAdvertised.complete(null);
+            }
         }
     }
 

@@ -23,7 +23,6 @@ import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.state.backup.BackupTable;
 import dev.praetor.state.connect.CaTables;
-import dev.praetor.state.migration.MigrationStateModule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -170,9 +169,7 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(findings::add);
         findings.addAll(ClusterCaReport.findings(
                 context.consensus().snapshot(), context.pools().lan().members(), now));
-        MigrationCheck.of(
-                        MigrationStateModule.read(context.consensus().snapshot()),
-                        context.pools().lan().members())
+        MigrationCheck.of(context.consensus().snapshot(), context.pools().lan().members())
                 .ifPresent(findings::add);
         // Without a leader, this server may be the one that is cut off.
         if (!context.consensus().leadership().leaderId().isEmpty()) {

@@ -29,8 +29,16 @@ class AdvertisementTest {
     private final ManualClock clock = new ManualClock();
 
     private Advertisement advertisement(boolean joins) {
-        Map<String, String> tags = TestMembers.server("me", "id-me").tags();
-        Advertisement.PoolControl stage = new Advertisement.PoolControl() {
+        return new Advertisement("dc1", TestMembers.server("me", "id-me").tags(), stage(), joins, clock);
+    }
+
+    private Advertisement standby() {
+        return Advertisement.besideConsul(
+                "dc1", TestMembers.server("me", "id-me").tags(), stage());
+    }
+
+    private Advertisement.PoolControl stage() {
+        return new Advertisement.PoolControl() {
             @Override
             public List<Member> members() {
                 return List.copyOf(members);
@@ -46,7 +54,6 @@ class AdvertisementTest {
                 wan.add(present);
             }
         };
-        return new Advertisement("dc1", tags, stage, joins, clock);
     }
 
     private void memberJoins(Advertisement advertisement, Member member) {
@@ -106,6 +113,33 @@ class AdvertisementTest {
         assertThat(lanUpdates.getLast()).containsEntry("role", "consul").containsKey(EstablishedTag.TAG);
         assertThat(PraetorTag.without(lanUpdates.getLast())).doesNotContainKey(EstablishedTag.TAG);
         assertThat(wan).containsExactly(false, true);
+    }
+
+    @Test
+    void aStandbyBesideConsulWaitsForApproval() {
+        Advertisement advertisement = standby();
+        advertisement.onceAdvertised(() -> wan.add(true));
+        memberJoins(advertisement, TestMembers.server("consul", "id-2"));
+        advertisement.onJoinAttempted();
+        assertThat(advertisement.currentTags()).containsEntry("role", "praetor-reserved");
+        assertThat(wan).isEmpty();
+
+        advertisement.approve();
+
+        assertThat(advertisement.currentTags()).containsEntry("role", "consul");
+        assertThat(wan).containsExactly(true);
+    }
+
+    @Test
+    void aStandbyThatFindsNoLiveConsulServerNeedsNoApproval() {
+        Advertisement advertisement = standby();
+        memberJoins(advertisement, TestMembers.server("consul", "id-2").with(MemberStatus.FAILED));
+        advertisement.onJoinAttempted();
+        memberJoins(advertisement, TestMembers.server("consul", "id-2"));
+
+        assertThat(lanUpdates)
+                .singleElement()
+                .satisfies(tags -> assertThat(tags).containsEntry("role", "consul"));
     }
 
     @Test

@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.MismatchTag;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.ServerRegistrations;
 import dev.praetor.model.migration.StoredMigration;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,24 +30,51 @@ class MigrationCheckTest {
                 member("p1", PraetorTag.addTo(SERVER), MemberStatus.ALIVE),
                 member("web1", Map.of("role", "node"), MemberStatus.ALIVE),
                 member("c1", SERVER, MemberStatus.LEFT)));
-        assertThat(MigrationCheck.of(in("active"), members)).isEmpty();
+        assertThat(check(in("active"), members)).isEmpty();
 
         members.add(member("c3", SERVER, MemberStatus.FAILED));
         members.add(member("c2", SERVER, MemberStatus.ALIVE));
-        assertThat(MigrationCheck.of(in("active"), members).orElseThrow().message())
-                .endsWith(": c2, c3");
-        assertThat(MigrationCheck.of(null, members)).isEmpty();
+        assertThat(check(in("active"), members).orElseThrow().message()).endsWith(": c2, c3");
+        assertThat(check(null, members)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"standby, warn", "sealing, fail", "unsealing, fail", "conflict, fail"})
     void neverAdvisesRetiringServersThatAreStillNeeded(String phase, String level) {
-        Finding finding = MigrationCheck.of(in(phase), List.of(member("c1", SERVER, MemberStatus.ALIVE)))
+        Finding finding = check(in(phase), List.of(member("c1", SERVER, MemberStatus.ALIVE)))
                 .orElseThrow();
 
         assertThat(finding.level()).isEqualTo(level);
         assertThat(finding.fix()).doesNotContain("leave");
         assertThat(finding.fix().contains("migrate resolve")).isEqualTo(level.equals("fail"));
+    }
+
+    @Test
+    void namesWhatIsRegisteredOnTheServersToRetire() {
+        Finding finding = MigrationCheck.of(
+                        in("active"),
+                        List.of(member("c1", SERVER, MemberStatus.ALIVE)),
+                        server -> new ServerRegistrations(server, List.of("service nomad")))
+                .orElseThrow();
+
+        assertThat(finding.message()).endsWith("c1 (service nomad)");
+        assertThat(finding.fix()).startsWith("Before you retire a server, move");
+    }
+
+    @Test
+    void namesAStandbyThatStoppedBecauseOfASettingUntilTheTakeover() {
+        List<Member> members = List.of(
+                member("p2", PraetorTag.addTo(Map.of(MismatchTag.TAG, "acl.default_policy")), MemberStatus.LEFT));
+
+        Finding finding = check(in("standby"), members).orElseThrow();
+
+        assertThat(finding.level()).isEqualTo("fail");
+        assertThat(finding.message()).contains("p2", "acl.default_policy");
+        assertThat(check(in("active"), members)).isEmpty();
+    }
+
+    private static Optional<Finding> check(@Nullable StoredMigration migration, List<Member> members) {
+        return MigrationCheck.of(migration, members, server -> new ServerRegistrations(server, List.of()));
     }
 
     private static StoredMigration in(String phase) {

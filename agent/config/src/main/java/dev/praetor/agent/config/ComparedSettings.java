@@ -61,12 +61,12 @@ public final class ComparedSettings {
                 effective, overridden, List.copyOf(inherited.rejected().keySet()), agentlessSuspended);
     }
 
-    /** Redacts a value. A long value is cut short and gets a digest, so that a difference in the omitted part shows. */
     private static String show(RuntimeConfig config, Key<?> key) {
-        if (key.isSecret()) {
-            return Secrets.HIDDEN;
-        }
-        Object value = resolved(config, key);
+        return key.isSecret() ? Secrets.HIDDEN : text(resolved(config, key));
+    }
+
+    /** A long value is cut short and gets a digest, so that a difference in the omitted part shows. */
+    static String text(Object value) {
         String text = ClusterValues.json(value instanceof String string ? Secrets.hide(string) : value);
         if (text.length() <= MAX_LENGTH) {
             return text;
@@ -74,6 +74,10 @@ public final class ComparedSettings {
         byte[] digest = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
         return text.substring(0, MAX_LENGTH / 2) + "... (digest "
                 + HexFormat.of().formatHex(digest, 0, 6) + ")";
+    }
+
+    static String domain(String configured) {
+        return configured.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
     }
 
     /** Resolves the settings whose default depends on another, or that have several spellings. */
@@ -86,7 +90,7 @@ public final class ComparedSettings {
             return config.node().primaryDatacenter();
         }
         if (key.equals(DnsKeys.DOMAIN)) {
-            return config.get(DnsKeys.DOMAIN).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+            return domain(config.get(DnsKeys.DOMAIN));
         }
         if (key.equals(MeshKeys.DEFAULT_INTENTION_POLICY)
                 && settings.get(MeshKeys.DEFAULT_INTENTION_POLICY).isEmpty()) {

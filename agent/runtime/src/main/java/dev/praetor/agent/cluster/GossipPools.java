@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +49,7 @@ public final class GossipPools implements AutoCloseable {
     private final LanServers servers;
     private final RetryJoin lanJoin;
     private final @Nullable WanJoin wanJoin;
-    private final BiConsumer<String, String> tagSetter;
+    private final @Nullable Advertisement advertisement;
     private final @Nullable ServerRediscovery rediscovery;
     private final AtomicReference<BooleanSupplier> agentlessReserved;
 
@@ -59,12 +58,12 @@ public final class GossipPools implements AutoCloseable {
             LanServers servers,
             RetryJoin lanJoin,
             @Nullable WanJoin wanJoin,
-            BiConsumer<String, String> tagSetter,
+            @Nullable Advertisement advertisement,
             @Nullable ServerRediscovery rediscovery,
             AtomicReference<BooleanSupplier> agentlessReserved) {
         this.agentlessReserved = agentlessReserved;
         this.rediscovery = rediscovery;
-        this.tagSetter = tagSetter;
+        this.advertisement = advertisement;
         this.pools = pools;
         this.servers = servers;
         this.lanJoin = lanJoin;
@@ -152,7 +151,10 @@ public final class GossipPools implements AutoCloseable {
                         federation);
         Runnable attempted = () -> {
             advertisement.onJoinAttempted();
-            if (wanJoin != null) {
+            if (wanJoin != null && config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)) {
+                // Other datacenters must not call a standby that may have the wrong settings either.
+                advertisement.onceAdvertised(wanJoin::start);
+            } else if (wanJoin != null) {
                 wanJoin.start();
             }
         };
@@ -161,7 +163,7 @@ public final class GossipPools implements AutoCloseable {
                 servers,
                 retryJoin(lanPlan(config), lan, attempted, timers, fatal),
                 wanJoin,
-                advertisement::setTag,
+                advertisement,
                 null,
                 reserved);
     }
@@ -181,7 +183,7 @@ public final class GossipPools implements AutoCloseable {
                 timers,
                 () -> {},
                 reason -> {});
-        return new GossipPools(pools, servers, noJoin, null, (_, _) -> {}, null, new AtomicReference<>());
+        return new GossipPools(pools, servers, noJoin, null, null, null, new AtomicReference<>());
     }
 
     /** Joins the WAN pool once the LAN members are known. */
@@ -246,7 +248,7 @@ public final class GossipPools implements AutoCloseable {
                 servers,
                 join,
                 null,
-                (_, _) -> {},
+                null,
                 rediscovery,
                 new AtomicReference<>());
     }
@@ -298,7 +300,16 @@ public final class GossipPools implements AutoCloseable {
 
     /** Sets one of this server's LAN tags, or removes it if the value is empty. Does not block. */
     public void advertise(String tag, String value) {
-        tagSetter.accept(tag, value);
+        if (advertisement != null) {
+            advertisement.setTag(tag, value);
+        }
+    }
+
+    /** Lets a standby advertise itself as a server beside Consul's. Does not block. */
+    public void approveStandby() {
+        if (advertisement != null) {
+            advertisement.approve();
+        }
     }
 
     /** Makes a server reject members named {@code agentless} while a condition holds. It must not block. */

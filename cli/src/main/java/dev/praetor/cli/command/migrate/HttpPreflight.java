@@ -1,5 +1,8 @@
 package dev.praetor.cli.command.migrate;
 
+import dev.praetor.agent.config.ReportedSettings;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.base.Lists;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
@@ -12,13 +15,25 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.migration.preflight.LanAgent;
 import dev.praetor.migration.preflight.Preflight;
 import dev.praetor.migration.preflight.Warnings;
+import dev.praetor.migration.settings.SettingsComparison;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckCodec;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeCodec;
+import dev.praetor.model.catalog.NodeServiceList;
+import dev.praetor.model.catalog.NodeServiceListCodec;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.migration.ServerRegistrations;
 import dev.praetor.model.operator.RaftServer;
+import dev.praetor.model.wire.Codec;
+import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.wire.JsonException;
 import dev.praetor.state.snapshot.StateCheck;
 import dev.praetor.state.snapshot.UnknownData;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +89,64 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                         "mesh",
                         "warn",
                         () -> Warnings.mesh(jwtDestinations(), caProvider().equals("consul") && isSecondary(self))),
+                attempt("services", "warn", () -> Warnings.services(registrations(agents))),
+                attempt("locality", "warn", () -> Warnings.locality(nodes(), names(agents))),
                 attempt("addresses", "warn", () -> Warnings.addresses(agents, dialingPeers(), proxyNodes())));
+    }
+
+    /** Compares the new servers' configuration with the agent's, if that is one of Consul's servers. */
+    Finding settings(String directory, RuntimeConfig config) {
+        return attempt(SettingsComparison.ID, "fail", () -> {
+            Map<String, @Nullable Object> description = object("/v1/agent/self");
+            String name = Fields.text(Fields.object(description.get("Config")), "NodeName");
+            if (lanAgents(list("/v1/agent/members")).stream()
+                    .noneMatch(
+                            member -> member.isConsulServer() && member.name().equals(name))) {
+                return Finding.warn(
+                        SettingsComparison.ID,
+                        "Not compared, because " + name + " is not a Consul server",
+                        "Repeat this command with the -http-addr of a Consul server, or on its machine");
+            }
+            return SettingsComparison.of(
+                    Map.of(name, ReportedSettings.parse(description.get("DebugConfig"))),
+                    Map.of("the new servers (" + directory + ")", ReportedSettings.of(config)));
+        });
+    }
+
+    private List<ServerRegistrations> registrations(List<LanAgent> agents) throws ClientException {
+        List<ServerRegistrations> found = new ArrayList<>();
+        for (LanAgent server : agents.stream().filter(LanAgent::isConsulServer).toList()) {
+            NodeServiceList services =
+                    decode(new Target("/v1/catalog/node-services/", server.name()), NodeServiceListCodec.INSTANCE);
+            List<HealthCheck> checks =
+                    decode(new Target("/v1/health/node/", server.name()), Codecs.list(HealthCheckCodec.INSTANCE));
+            found.add(ServerRegistrations.of(server.name(), Lists.orEmpty(services.services()), checks));
+        }
+        return found;
+    }
+
+    private List<Node> nodes() throws ClientException {
+        return decode(new Target("/v1/catalog/nodes"), Codecs.list(NodeCodec.INSTANCE));
+    }
+
+    private static Set<String> names(List<LanAgent> agents) {
+        return agents.stream().map(LanAgent::name).collect(Collectors.toSet());
+    }
+
+    private <T> T decode(Target path, Codec<T> codec) throws ClientException {
+        try {
+            return unfiltered(path).decode(codec);
+        } catch (JsonException e) {
+            throw new ClientException("invalid response from " + path + ": " + e.getMessage());
+        }
+    }
+
+    private AgentResponse unfiltered(Target path) throws ClientException {
+        AgentResponse response = agent.get(path);
+        if (response.isFilteredByAcls()) {
+            throw new ClientException("ACLs hide part of " + path + "; use a management token");
+        }
+        return response;
     }
 
     private static Finding attempt(String id, String levelOnError, Check check) {
@@ -222,10 +294,7 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
 
     /** Returns null for a disabled feature. */
     private @Nullable Object get(String path) throws ClientException {
-        AgentResponse response = agent.get(new Target(path));
-        if (response.isFilteredByAcls()) {
-            throw new ClientException("ACLs hide part of " + path + "; use a management token");
-        }
+        AgentResponse response = unfiltered(new Target(path));
         ErrorCode error = response.errorCode();
         return error == ErrorCode.MESH_DISABLED || error == ErrorCode.PEERING_DISABLED ? null : response.json();
     }

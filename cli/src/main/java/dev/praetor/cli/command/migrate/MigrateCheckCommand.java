@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.migrate;
 
 import dev.praetor.agent.config.ConfigException;
+import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.json.JsonTree;
@@ -23,7 +24,9 @@ public final class MigrateCheckCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final ReportFormat format = new ReportFormat(flags);
     private final Setting<List<String>> directories = flags.list(
-            "config-dir", "Also validates the new servers' configuration in this directory. Can be repeated.");
+            "config-dir",
+            "Also validates the new servers' configuration in this directory, and compares it with the Consul"
+                    + " server's. Can be repeated.");
     private final ScopedRequests requests = ScopedRequests.forAgent(flags);
 
     @Override
@@ -32,29 +35,32 @@ public final class MigrateCheckCommand implements Command {
             return FindingReport.FAILED;
         }
         List<Finding> findings = new ArrayList<>();
+        HttpPreflight preflight = new HttpPreflight(requests.connect(terminal), terminal);
         try {
-            findings.addAll(new HttpPreflight(requests.connect(terminal), terminal).run());
+            findings.addAll(preflight.run());
         } catch (ClientException e) {
             terminal.error().println("Error checking the datacenter: " + e.getMessage());
             return FindingReport.FAILED;
         }
         if (!directories.get().isEmpty()) {
-            findings.add(checkConfig(directories.get()));
+            findings.addAll(checkConfig(directories.get(), preflight));
         }
         return FindingReport.print(
                 JsonTree.parse(JsonLists.encode(findings, FindingCodec.INSTANCE)), format.isJson(), terminal.out());
     }
 
-    private static Finding checkConfig(List<String> paths) {
+    private static List<Finding> checkConfig(List<String> paths, HttpPreflight preflight) {
         String names = String.join(" ", paths);
         String fix = "Correct the configuration, and check it with: praetor validate " + names;
         try {
-            ValidateCommand.load(paths, "");
-            return Finding.ok("config", "The configuration in " + names + " is valid");
+            RuntimeConfig config = ValidateCommand.load(paths, "");
+            return List.of(
+                    Finding.ok("config", "The configuration in " + names + " is valid"),
+                    preflight.settings(names, config));
         } catch (ConfigException e) {
-            return Finding.fail("config", e.text().strip(), fix);
+            return List.of(Finding.fail("config", e.text().strip(), fix));
         } catch (StartException e) {
-            return Finding.fail("config", e.text().strip(), fix);
+            return List.of(Finding.fail("config", e.text().strip(), fix));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.migrate;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
@@ -74,6 +75,9 @@ public final class MigrateCommand implements Command {
             return terminal.fail(e.getMessage());
         }
         terminal.out().println(format.isJson() ? StatusText.json(after) : summary(before, after));
+        if (!format.isJson()) {
+            Lists.orEmpty(after.warnings()).forEach(warning -> terminal.out().println("Warning: " + warning + "."));
+        }
         return 0;
     }
 

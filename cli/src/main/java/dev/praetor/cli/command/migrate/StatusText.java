@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.migrate;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.Table;
@@ -26,6 +27,7 @@ final class StatusText {
         if (!status.error().isEmpty()) {
             summary.row("Last error:", status.error());
         }
+        Lists.orEmpty(status.warnings()).forEach(warning -> summary.row("Warning:", warning));
         Table servers = new Table().row("Consul server", "Following");
         status.consulServers().forEach(server -> servers.row(server.name(), Boolean.toString(server.following())));
         return (summary + (status.consulServers().isEmpty() ? "" : "\n" + servers)).stripTrailing();

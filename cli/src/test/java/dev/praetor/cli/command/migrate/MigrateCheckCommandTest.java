@@ -2,6 +2,8 @@ package dev.praetor.cli.command.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.agent.config.ConfigException;
+import dev.praetor.agent.config.DebugConfig;
 import dev.praetor.cli.FakeAgent;
 import dev.praetor.cli.FakeAgent.CommandResult;
 import dev.praetor.model.connect.CaErrors;
@@ -10,6 +12,7 @@ import dev.praetor.model.snapshot.SnapshotMetaBuilder;
 import dev.praetor.state.snapshot.archive.ArchiveWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -43,9 +46,14 @@ final class MigrateCheckCommandTest {
                 "session/list",
                 "config/service-intentions",
                 "peerings",
+                "health/node/c1",
+                "catalog/nodes",
                 "internal/ui/services")) {
             agent.respond("GET /v1/" + path, "[]");
         }
+        agent.respond("GET /v1/catalog/node-services/c1", """
+            {"Services": [{"ID": "consul", "Service": "consul"}]}
+            """);
         serveSnapshot("80");
     }
 
@@ -94,6 +102,9 @@ final class MigrateCheckCommandTest {
         agent/self | {"Config": {"Datacenter": "dc2", "PrimaryDatacenter": "dc1"}, "DebugConfig": {"AutoEncryptTLS": true}} | 2 | fail +topology .*auto_encrypt
         internal/federation-states | [{"MeshGateways": [{"Service": {"Meta": {"consul-wan-federation": "1"}}}]}] | 2 | fail +federation
         snapshot | not gzip data | 2 | fail +snapshot
+        catalog/node-services/c1 | {"Services": [{"ID": "n1", "Service": "nomad"}]} | 1 | warn +services .*c1 .service nomad.
+        health/node/c1 | [{"CheckID": "serfHealth"}, {"CheckID": "disk"}] | 1 | warn +services .*c1 .check disk.
+        catalog/nodes | [{"Node": "c1", "Locality": {"Region": "a"}}, {"Node": "db", "Locality": {"Region": "a"}}, {"Node": "x"}] | 1 | warn +locality .*: db\\n
         session/list | [{"Node": "c1"}] | 1 | warn +sessions .* c1
         config/service-intentions | [{"Name": "a", "JWT": {}}, {"Name": "b"}] | 1 | warn +mesh .* a require
         config/service-intentions | [{"Name": "a", "Sources": [{"Permissions": [{"JWT": {}}]}]}] | 1 | warn +mesh
@@ -144,9 +155,24 @@ final class MigrateCheckCommandTest {
     }
 
     @Test
+    void comparesTheConfigurationWithTheServers(@TempDir Path directory) throws IOException, ConfigException {
+        String base = "server = true bind_addr = \"127.0.0.1\" data_dir = \"" + directory + "\"";
+        Files.writeString(directory.resolve("a.hcl"), base + " acl { enabled = true default_policy = \"deny\" }");
+        String debug = new String(DebugConfig.of(ConsulSettingsTest.load(directory), ""), StandardCharsets.UTF_8);
+        agent.respond(
+                "GET /v1/agent/self",
+                "{\"Config\": {\"NodeName\": \"c1\", \"Server\": true}, \"DebugConfig\": " + debug + "}");
+        assertThat(check(0, "-config-dir=" + directory)).contains("The settings match those of c1");
+
+        Files.writeString(directory.resolve("a.hcl"), base + " acl { enabled = true }");
+        assertThat(check(2, "-config-dir=" + directory))
+                .contains("fail  settings", "acl.default_policy is \"deny\" on c1, but \"allow\" on the new servers");
+    }
+
+    @Test
     void validatesTheConfiguration(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("a.hcl"), "bind_addr = \"127.0.0.1\" data_dir = \"" + directory + "\"");
-        assertThat(check(0, "-config-dir=" + directory)).contains("ok    config");
+        assertThat(check(1, "-config-dir=" + directory)).contains("ok    config", "is not a Consul server");
 
         Files.writeString(directory.resolve("b.hcl"), "bogus = 1");
         assertThat(check(2, "-config-dir=" + directory)).contains("fail  config", "bogus");

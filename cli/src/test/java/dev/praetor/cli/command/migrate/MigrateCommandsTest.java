@@ -37,6 +37,15 @@ final class MigrateCommandsTest {
     }
 
     @Test
+    void printsTheServersWarnings() {
+        agent.respond(RUN, "{\"Phase\": \"active\", \"Warnings\": [\"Move nomad\"]}")
+                .respond(STATUS, "{\"Phase\": \"standby\", \"Warnings\": [\"p2 does not relay\"]}");
+
+        assertThat(agent.run("migrate", "run").out()).endsWith("\nWarning: Move nomad.\n");
+        assertThat(agent.run("migrate", "status").out()).containsPattern("Warning: +p2 does not relay");
+    }
+
+    @Test
     void aDryRunReportsTheCopy() {
         CommandResult result = agent.respond(RUN, status("standby")).run("migrate", "run", "-dry-run");
 

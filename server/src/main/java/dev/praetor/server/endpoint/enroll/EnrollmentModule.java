@@ -6,6 +6,7 @@ import dev.praetor.model.connect.CASignRequest;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.SignedResponse;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.EnrollmentMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -38,7 +39,9 @@ public final class EnrollmentModule implements ServerModule {
     private static Enrollment.TlsPolicy policy(Enrollment enrollment) {
         Enrollment.TlsPolicy policy = enrollment.autoEncrypt();
         if (policy == null) {
-            throw new RpcException("AutoEncrypt.AllowTLS must be enabled in order to use this endpoint");
+            throw new RpcException(
+                    ErrorCode.ENROLLMENT_DISABLED,
+                    "AutoEncrypt.AllowTLS must be enabled in order to use this endpoint");
         }
         return policy;
     }
