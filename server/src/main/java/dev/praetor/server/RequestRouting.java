@@ -1,5 +1,8 @@
 package dev.praetor.server;
 
+import dev.praetor.state.migration.MigrationStateModule;
+import dev.praetor.model.migration.StoredMigration;
+import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
@@ -224,7 +227,9 @@ final class RequestRouting implements Router, AutoCloseable {
     }
 
     private Permissions snapshotPermissions(String token) {
-        if (!writes.phase().isActive()) {
+        // In a conflict, a snapshot can be saved, and the phase gate rejects a restore.
+        StoredMigration migration = MigrationStateModule.read(writes.consensus().snapshot());
+        if (!writes.phase().isActive() && (migration == null || !migration.isIn(MigrationRecord.CONFLICT))) {
             throw new RpcException(ErrorCode.NO_LEADER, PhaseGate.INACTIVE);
         }
         return guard.initialPermissions(token);

@@ -218,8 +218,8 @@
  *       respond. An unsealed server is no evidence, because a minority may have missed the seal. Evidence is an
  *       unsealed server with an emptied log, an entry in a term above the recorded one, or a claim to lead;
  *       {@link ConsulView} has the rules. A rising term is none, because candidates raise it too.
- *   <li><b>Conflict.</b> On evidence, Praetor commits the phase {@code conflict}, in which it holds requests and sends
- *       nothing. It does not relay, because a stray server may have a state that is months old.
+ *   <li><b>Conflict.</b> On evidence, Praetor commits the phase {@code conflict}, in which it serves only stale reads and
+ *       sends nothing. It does not relay, because a stray server may have a state that is months old.
  *   <li><b>Snapshots.</b> A server can be recovered between an inspection and the arrival of a snapshot. So Praetor
  *       raises the server's term to the snapshot's first, and inspects it again. A leader that is elected after that
  *       has a higher term, and by the term rule the snapshot is rejected.

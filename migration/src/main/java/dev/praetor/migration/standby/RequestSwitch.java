@@ -134,7 +134,7 @@ final class RequestSwitch {
             call.cancelTimer();
             if (route.held() && call.kind != CallKind.STALE_READ) {
                 call.delayed = true;
-                call.timer = timers.schedule(times.call().get(), () -> expire(call));
+                call.timer = timers.schedule(route.stopped() ? Duration.ZERO : times.call().get(), () -> expire(call));
                 return;
             }
             boolean delayed = call.delayed;
@@ -183,8 +183,10 @@ final class RequestSwitch {
                 return;
             }
         }
-        call.result.fail(new RpcException(
-                ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": the migration is still holding requests"));
+        String reason = route.stopped()
+                ? "Praetor has stopped because of a conflict with Consul; see praetor migrate status"
+                : "the migration is still holding requests";
+        call.result.fail(new RpcException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": " + reason));
     }
 
     private void cancel(Call<?> call) {

@@ -11,7 +11,9 @@ record SwitchedSnapshots(SnapshotService local, SnapshotService consul, RequestS
         implements SnapshotService {
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
-        return requests.call(CallKind.WRITE, 0, (relayed, _) -> (relayed ? consul : local).save(request));
+        // In a conflict, the operator must be able to save Praetor's state before discarding it.
+        CallKind kind = requests.route().stopped() ? CallKind.STALE_READ : CallKind.WRITE;
+        return requests.call(kind, 0, (relayed, _) -> (relayed ? consul : local).save(request));
     }
 
     @Override

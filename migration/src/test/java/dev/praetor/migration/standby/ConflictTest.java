@@ -1,5 +1,8 @@
 package dev.praetor.migration.standby;
 
+import dev.praetor.model.snapshot.SnapshotRequestBuilder;
+import dev.praetor.protocol.snapshot.SnapshotService;
+import dev.praetor.protocol.KvMethods;
 import static dev.praetor.migration.standby.TwoClusters.CONSUL;
 import static dev.praetor.migration.standby.TwoClusters.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,6 +86,27 @@ final class ConflictTest {
         assertThatThrownBy(() -> resolve(ROOT)).cause().matches(cause -> ErrorCode.of(cause) == ErrorCode.CONFLICT);
     }
 
+    @Test
+    void aConflictFailsRequestsAtOnceButAllowsSavingTheState() throws IOException {
+        copyAndEnter(MigrationRecord.CONFLICT);
+
+        clusters.node(2)
+                .router()
+                .call(KvMethods.APPLY, set(), Caller.SELF)
+                .whenDone(outcome -> errors.add(outcome.toString()));
+        advance(1);
+
+        assertThat(errors).singleElement().asString().contains("a conflict with Consul");
+        SnapshotService snapshots = clusters.node(1).snapshots();
+        assertThat(Replies.await(snapshots.save(new SnapshotRequestBuilder().token(ROOT).build()))).isNotNull();
+        assertThatThrownBy(() -> Replies.await(snapshots.save(new SnapshotRequestBuilder().build())))
+                .hasMessageContaining("Permission denied");
+    }
+
+    private static KVSRequest set() {
+        return new KVSRequest("", "set", new DirEntryBuilder().key(Bytes.of("a")).build(), new WriteRequest(ROOT));
+    }
+
     private void resolve(String token) throws IOException {
         MigrationRequest request = MigrationRequest.resolve("", "praetor", new WriteRequest(token));
         Replies.await(clusters.node(2).router().call(MigrationMethods.BACK, request, Caller.SELF));
@@ -95,9 +119,7 @@ final class ConflictTest {
     }
 
     private void write() {
-        var set = new KVSRequest(
-                "", "set", new DirEntryBuilder().key(Bytes.of("a")).build(), new WriteRequest(""));
-        leader.apply(new Command(MessageType.KVS, set), Consensus.ANY_TERM)
+        leader.apply(new Command(MessageType.KVS, set()), Consensus.ANY_TERM)
                 .whenDone((Outcome<Submission> outcome) -> errors.add(Submission.error(outcome)));
         advance(1);
     }
