@@ -1,12 +1,11 @@
 package dev.praetor.server;
 
-import dev.praetor.state.migration.MigrationStateModule;
-import dev.praetor.model.migration.StoredMigration;
-import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -48,6 +47,7 @@ import dev.praetor.server.snapshot.SnapshotClient;
 import dev.praetor.server.snapshot.SnapshotSettings;
 import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.server.watch.MetaSource;
+import dev.praetor.state.migration.MigrationStateModule;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;

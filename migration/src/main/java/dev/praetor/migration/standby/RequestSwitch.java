@@ -134,7 +134,8 @@ final class RequestSwitch {
             call.cancelTimer();
             if (route.held() && call.kind != CallKind.STALE_READ) {
                 call.delayed = true;
-                call.timer = timers.schedule(route.stopped() ? Duration.ZERO : times.call().get(), () -> expire(call));
+                call.timer = timers.schedule(
+                        route.stopped() ? Duration.ZERO : times.call().get(), () -> expire(call));
                 return;
             }
             boolean delayed = call.delayed;

@@ -151,6 +151,37 @@ final class RecoveryTest {
     }
 
     @ParameterizedTest
+    @SeedSource(count = 20)
+    void aMajorityThatWasGivenUpReturnsAndKeepsItsWrites(long seed) {
+        Simulation world = new Simulation(seed, 3, Defect.NONE);
+        Network network = world.network;
+        world.submit(RUN);
+        world.await("no copy", () -> world.record.phase().equals("sealing"));
+        List<ModelServer> lost = world.consul.subList(1, 3);
+        lost.forEach(ModelServer::stop);
+        BigInteger acknowledged = world.writes.acknowledged();
+        world.writes.split();
+        world.inject(() -> network.random.nextInt(8) == 0 ? network.pick(MESSAGE_FAULTS) : Fault.NONE);
+        for (int attempt = 0; !world.record.phase().equals("active"); attempt++) {
+            assertThat(attempt).isLessThan(100);
+            world.run(1_000);
+            world.resolve(true);
+        }
+        world.inject(() -> Fault.NONE);
+        world.run(30_000);
+        assertThat(Writes.contains(world.state, acknowledged)).isTrue();
+
+        isolate(world, world.consul.getFirst());
+        lost.forEach(server -> network.cut(Simulation.PRAETOR, server.id, 30_000));
+        lost.forEach(ModelServer::start);
+        world.run(40_000);
+
+        assertThat(world.writes.consulsOwn().signum()).isPositive();
+        assertThat(world.record.phase()).isEqualTo("conflict");
+        assertKeepsItsWrites(world, lost.getFirst());
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void refusesToResolveWhileOneSideIsInCharge(boolean keepPraetor) {
         Simulation world = new Simulation(1, 3, Defect.NONE);

@@ -1,8 +1,5 @@
 package dev.praetor.migration.standby;
 
-import dev.praetor.model.snapshot.SnapshotRequestBuilder;
-import dev.praetor.protocol.snapshot.SnapshotService;
-import dev.praetor.protocol.KvMethods;
 import static dev.praetor.migration.standby.TwoClusters.CONSUL;
 import static dev.praetor.migration.standby.TwoClusters.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,8 +15,11 @@ import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.snapshot.SnapshotRequestBuilder;
 import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.MigrationMethods;
+import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.modules.MessageType;
@@ -98,13 +98,16 @@ final class ConflictTest {
 
         assertThat(errors).singleElement().asString().contains("a conflict with Consul");
         SnapshotService snapshots = clusters.node(1).snapshots();
-        assertThat(Replies.await(snapshots.save(new SnapshotRequestBuilder().token(ROOT).build()))).isNotNull();
+        assertThat(Replies.await(
+                        snapshots.save(new SnapshotRequestBuilder().token(ROOT).build())))
+                .isNotNull();
         assertThatThrownBy(() -> Replies.await(snapshots.save(new SnapshotRequestBuilder().build())))
                 .hasMessageContaining("Permission denied");
     }
 
     private static KVSRequest set() {
-        return new KVSRequest("", "set", new DirEntryBuilder().key(Bytes.of("a")).build(), new WriteRequest(ROOT));
+        return new KVSRequest(
+                "", "set", new DirEntryBuilder().key(Bytes.of("a")).build(), new WriteRequest(ROOT));
     }
 
     private void resolve(String token) throws IOException {
