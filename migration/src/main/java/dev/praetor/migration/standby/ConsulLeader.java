@@ -50,9 +50,9 @@ final class ConsulLeader {
     @GuardedBy("this")
     private @Nullable ServerAddress leader;
 
-    /** The servers that respond, each with the last leader that it has named, or an empty string. */
+    /** The servers that respond. */
     @GuardedBy("this")
-    private final Map<ServerAddress, String> reachable = new HashMap<>();
+    private final Map<ServerAddress, Report> reachable = new HashMap<>();
 
     @GuardedBy("this")
     private long polledNanos;
@@ -62,6 +62,12 @@ final class ConsulLeader {
 
     @GuardedBy("this")
     private Predicate<String> admitted = _ -> true;
+
+    /**
+     * @param named the leader that a server knows, or an empty string
+     * @param hadLeader whether it has known one since it last failed to respond
+     */
+    private record Report(String named, boolean hadLeader) {}
 
     ConsulLeader(String nodeName, LanServers servers, CallClient client, Clock clock) {
         this.nodeName = nodeName;
@@ -101,9 +107,9 @@ final class ConsulLeader {
         String current = leader == null ? null : leader.hostAndPort();
         // A server that has never had a leader rejects even stale reads.
         return reachable.entrySet().stream()
-                .max(Comparator.<Map.Entry<ServerAddress, String>, Boolean>comparing(
-                                server -> server.getValue().equals(current))
-                        .thenComparing(server -> !server.getValue().isEmpty())
+                .max(Comparator.<Map.Entry<ServerAddress, Report>, Boolean>comparing(
+                                server -> server.getValue().named().equals(current))
+                        .thenComparing(server -> server.getValue().hadLeader())
                         .thenComparingLong(server -> score(caller, server.getKey())))
                 .map(Map.Entry::getKey)
                 .orElse(null);
@@ -167,9 +173,7 @@ final class ConsulLeader {
         } else if (server.equals(leader)) {
             leader = null;
         }
-        // During an election, every server keeps its callers. A server that alone has lost the leader is cut off.
-        if (!named.isEmpty() || leader != null || !reachable.containsKey(server)) {
-            reachable.put(server, named);
-        }
+        Report before = reachable.get(server);
+        reachable.put(server, new Report(named, !named.isEmpty() || (before != null && before.hadLeader())));
     }
 }
