@@ -13,6 +13,8 @@ import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.IndexedNodeServicesCodec;
 import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.IndexedNodesCodec;
+import dev.praetor.model.catalog.IndexedServiceList;
+import dev.praetor.model.catalog.IndexedServiceListCodec;
 import dev.praetor.model.catalog.IndexedServiceNodes;
 import dev.praetor.model.catalog.IndexedServiceNodesCodec;
 import dev.praetor.model.catalog.IndexedServices;
@@ -116,6 +118,16 @@ public final class CatalogMethods {
             Routing.read(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedServicesCodec.INSTANCE);
+
+    /** Lists all service names. Only Consul's client agents call it, for their mesh gateways. */
+    public static final Method<DCSpecificRequest, IndexedServiceList> SERVICE_LIST = new Method<>(
+            "Catalog.ServiceList",
+            Feature.SERVICE_LIST,
+            PermissionRules.of(filter(SERVICE)),
+            RateClass.READ,
+            Routing.read(),
+            DCSpecificRequestCodec.INSTANCE,
+            IndexedServiceListCodec.INSTANCE);
 
     /** Lists a service's instances with their nodes. */
     public static final Method<ServiceSpecificRequest, IndexedServiceNodes> SERVICE_NODES = new Method<>(

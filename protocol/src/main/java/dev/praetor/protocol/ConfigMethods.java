@@ -9,8 +9,8 @@ import static dev.praetor.protocol.PermissionRule.check;
 import static dev.praetor.protocol.PermissionRule.filter;
 import static dev.praetor.protocol.PermissionRule.require;
 
+import dev.praetor.model.central.AnyServiceConfigRequestCodec;
 import dev.praetor.model.central.ServiceConfigRequest;
-import dev.praetor.model.central.ServiceConfigRequestCodec;
 import dev.praetor.model.central.ServiceConfigResponse;
 import dev.praetor.model.central.ServiceConfigResponseCodec;
 import dev.praetor.model.config.ConfigEntryDeleteResponse;
@@ -122,7 +122,7 @@ public final class ConfigMethods {
             RateClass.READ,
             MethodMetrics.NONE.withTimer("config_entry.resolve_service_config"),
             Routing.read(),
-            ServiceConfigRequestCodec.INSTANCE,
+            AnyServiceConfigRequestCodec.INSTANCE,
             new NestedCodec<>(
                     ServiceConfigResponseCodec.ZERO,
                     ServiceConfigResponseCodec.INSTANCE.goType(),

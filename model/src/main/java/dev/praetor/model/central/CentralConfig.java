@@ -73,6 +73,9 @@ public final class CentralConfig {
 
     /** Overrides the proxy defaults with the service's defaults. The response has no query metadata. */
     public static ServiceConfigResponse resolve(EntryLookup entries, ServiceConfigRequest request) {
+        if (request.upstreamIds() != null) {
+            return resolveLegacy(entries, request, request.upstreamIds());
+        }
         ProxyConfigEntry proxies = Objects.requireNonNullElse(entries.proxyDefaults(), ProxyConfigEntryCodec.ZERO);
         ServiceConfigEntry service =
                 Objects.requireNonNullElse(entries.serviceDefaults(request.name()), ServiceConfigEntryCodec.ZERO);
@@ -90,6 +93,7 @@ public final class CentralConfig {
         return new ServiceConfigResponse(
                 proxyConfig(proxies, service),
                 upstreams.isEmpty() ? null : upstreams,
+                null,
                 ProxyMerge.merge(service.meshGateway(), proxies.meshGateway()),
                 ProxyMerge.merge(service.expose(), proxies.expose()),
                 ProxyMerge.merge(service.transparentProxy(), proxies.transparentProxy()),
@@ -101,6 +105,29 @@ public final class CentralConfig {
                 service.meta(),
                 extensions.isEmpty() ? null : extensions,
                 QueryMetaCodec.ZERO);
+    }
+
+    /** Responds to an agent before Consul 1.15, whose upstream names have no peer. */
+    private static ServiceConfigResponse resolveLegacy(
+            EntryLookup entries, ServiceConfigRequest request, List<ServiceId> ids) {
+        ServiceConfigResponse response = resolve(
+                entries,
+                ServiceConfigRequestBuilder.from(request)
+                        .upstreamServiceNames(ids.stream()
+                                .map(id -> PeeredServiceName.of(id.id(), ""))
+                                .toList())
+                        .upstreamIds(null)
+                        .build());
+        List<LegacyUpstreamConfig> upstreams = Stream.ofNullable(response.upstreamConfigs())
+                .flatMap(List::stream)
+                .filter(resolved -> resolved.upstream().peer().isEmpty())
+                .map(resolved -> new LegacyUpstreamConfig(
+                        new ServiceId(resolved.upstream().serviceName().name()), resolved.config()))
+                .toList();
+        return ServiceConfigResponseBuilder.from(response)
+                .upstreamConfigs(null)
+                .upstreamIdConfigs(upstreams)
+                .build();
     }
 
     private static @Nullable Map<String, Object> proxyConfig(ProxyConfigEntry proxies, ServiceConfigEntry service) {

@@ -8,6 +8,7 @@ import dev.praetor.model.catalog.TransparentProxyConfig;
 import dev.praetor.model.config.entry.DestinationConfig;
 import dev.praetor.model.config.entry.RateLimits;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
 import dev.praetor.model.wire.Key;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record ServiceConfigResponse(
         @Nullable Map<String, Object> proxyConfig,
         @Nullable List<OpaqueUpstreamConfig> upstreamConfigs,
+        @Addition @Key("UpstreamIDConfigs") @Nullable List<LegacyUpstreamConfig> upstreamIdConfigs,
         MeshGatewayConfig meshGateway,
         ExposeConfig expose,
         TransparentProxyConfig transparentProxy,

@@ -38,6 +38,9 @@ public record Feature(String name) {
     /** Cluster peering. */
     public static final Feature PEERING = new Feature("peering");
 
+    /** The list of service names that mesh gateways on Consul's client agents need. It stores nothing. */
+    public static final Feature SERVICE_LIST = new Feature("service-list");
+
     /** Services with several named ports. */
     public static final Feature PORTS = new Feature("ports");
 

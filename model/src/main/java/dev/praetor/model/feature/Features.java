@@ -17,6 +17,7 @@ public final class Features {
             Feature.MIGRATION,
             Feature.MIGRATION_LOG,
             Feature.PEERING,
+            Feature.SERVICE_LIST,
             Feature.SETTINGS,
             Feature.TTL,
             Feature.ZONES,

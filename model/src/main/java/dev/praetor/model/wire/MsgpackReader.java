@@ -113,6 +113,11 @@ public final class MsgpackReader {
         return at < end;
     }
 
+    /** Returns a reader that starts at this one's position and shares its budget, to read the next value twice. */
+    public MsgpackReader fork() {
+        return new MsgpackReader(input, at, end, budget);
+    }
+
     /** Enters a struct; false for nil, which stands for its zero value. */
     public boolean beginStruct(MsgpackFields fields) {
         int type = readByte();

@@ -8,6 +8,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.HealthCheckDefinitionBuilder;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.IndexedServiceList;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
@@ -16,6 +17,7 @@ import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.catalog.ServiceConnect;
+import dev.praetor.model.catalog.ServiceName;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.request.ChecksInStateRequest;
 import dev.praetor.model.request.DCSpecificRequest;
@@ -228,6 +230,27 @@ class CatalogServiceTest {
                         .build()))
                 .containsExactly("a2");
         assertThat(catalog(api().nodeMetaFilters(Map.of("env", "")).build())).isEmpty();
+    }
+
+    @Test
+    void listsEachServiceNameOnceAndWakesForANewOne() {
+        registerApi();
+        IndexedServiceList listed = server.call(
+                CatalogMethods.SERVICE_LIST,
+                new DCSpecificRequest("", null, QuerySourceCodec.ZERO, "", TestServer.DEFAULT));
+        assertThat(listed.services()).extracting(ServiceName::name).containsExactly("api", "consul");
+
+        TestServer.Call<IndexedServiceList> blocked = server.start(
+                CatalogMethods.SERVICE_LIST,
+                new DCSpecificRequest(
+                        "",
+                        null,
+                        QuerySourceCodec.ZERO,
+                        "",
+                        TestServer.blocking(listed.meta().index())));
+        assertThat(blocked.isDone()).isFalse();
+        register(node("a1").service(service("db").build()));
+        assertThat(blocked.value().services()).extracting(ServiceName::name).containsExactly("api", "consul", "db");
     }
 
     @Test

@@ -44,6 +44,10 @@ public final class PeeringService {
             "hashicorp.consul.internal.configentry.ConfigEntryService/GetResolvedExportedServices";
     private static final int MAX_REQUEST_BYTES = 512 * 1024;
 
+    /** Agents before Consul 1.15 read a response's index from this field of its message, not from its metadata. */
+    private static final Map<Method<?, ?>, Integer> INDEX_FIELDS = Map.of(
+            PeeringMethods.LIST, 2, PeeringMethods.TRUST_BUNDLE_READ, 1, PeeringMethods.TRUST_BUNDLES_BY_SERVICE, 1);
+
     private final Methods.Builder methods;
     private final Router router;
     private final MethodLimiter limiter;
@@ -112,7 +116,13 @@ public final class PeeringService {
                     responder,
                     response -> {
                         responder.setMetadata(metadata(meta.apply(response)));
-                        return type.get().encode(response);
+                        MessageWriter message =
+                                new MessageWriter().raw(type.get().encode(response));
+                        Integer indexField = INDEX_FIELDS.get(method);
+                        if (indexField != null) {
+                            message.number(indexField, meta.apply(response).index());
+                        }
+                        return message.toByteArray();
                     });
         }));
     }

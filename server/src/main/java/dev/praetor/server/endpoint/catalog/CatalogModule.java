@@ -32,6 +32,7 @@ public final class CatalogModule implements ServerModule {
                 CatalogMethods.LIST_DATACENTERS, new CatalogListDatacenters(context.pools(), context.datacenter()));
         registry.method(CatalogMethods.LIST_NODES, new CatalogListNodes(watches, sorter));
         registry.method(CatalogMethods.LIST_SERVICES, new CatalogListServices(watches));
+        registry.method(CatalogMethods.SERVICE_LIST, new CatalogServiceList(watches));
         registry.method(CatalogMethods.SERVICE_NODES, new CatalogServiceNodes(watches, sorter));
         registry.method(CatalogMethods.NODE_SERVICES, new CatalogNodeServices(watches));
         registry.method(
