@@ -87,7 +87,7 @@ final class StandbyTest {
     }
 
     @Test
-    void pipesGrpcOnTheServerPort() {
+    void relaysGrpcOnTheServerPort() {
         consul.getFirst().call("POST", "/v1/peering/token", "{\"PeerName\": \"piped\"}");
         assertThat(standby.get("/v1/peerings")).contains("piped");
     }

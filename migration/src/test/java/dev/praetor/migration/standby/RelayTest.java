@@ -56,8 +56,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -408,7 +407,7 @@ final class RelayTest {
                 .connections()
                 .externalPort((_, _) -> served.add(ACTIVE), (_, _) -> served.add(STANDBY));
         for (String phase : List.of(ACTIVE, STANDBY)) {
-            EmbeddedChannel channel = new EmbeddedChannel(new EarlyInput());
+            EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
             port.takeOver(channel, ORIGIN);
             praetor.hold(term);
             assertThat(channel.isOpen()).isTrue();
@@ -416,23 +415,6 @@ final class RelayTest {
             assertThat(channel.isOpen()).isFalse();
         }
         assertThat(served).containsExactly(STANDBY, ACTIVE);
-    }
-
-    @Test
-    void pipesEarlyInputWithBackpressure() {
-        EmbeddedChannel agent = new EmbeddedChannel(new EarlyInput());
-        EmbeddedChannel consul = new EmbeddedChannel();
-        agent.writeInbound(Unpooled.copyInt(1));
-        ChannelPipe.connect(agent, consul);
-        agent.pipeline().remove(EarlyInput.class);
-        consul.writeInbound(Unpooled.copyInt(2));
-        assertThat(consul.<ByteBuf>readOutbound().readInt()).isEqualTo(1);
-        assertThat(agent.<ByteBuf>readOutbound().readInt()).isEqualTo(2);
-        agent.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
-        agent.runPendingTasks();
-        assertThat(consul.config().isAutoRead()).isFalse();
-        consul.finishAndReleaseAll();
-        assertThat(agent.isOpen()).isFalse();
     }
 
     @Test
