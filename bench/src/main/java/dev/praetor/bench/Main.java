@@ -97,10 +97,7 @@ public final class Main {
     private static List<String> measureMigration(Options options, Table table) throws InterruptedException {
         List<String> failed = new ArrayList<>();
         Options.Subject praetor = options.subjects().getFirst();
-        for (MigrationPause scenario : MigrationPause.ALL) {
-            if (!options.isSelected(scenario.name())) {
-                continue;
-            }
+        for (MigrationPause scenario : MigrationPause.selected(options.scenarios())) {
             System.err.println(scenario.name());
             try {
                 table.add(

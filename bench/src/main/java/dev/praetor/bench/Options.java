@@ -48,7 +48,7 @@ record Options(
                          production load, only if named: production for both production/small and production/large,
                            production-dns, production-clients, production-endurance
                          takeover, only if named, with Praetor and then Consul as the subjects: migration for all of
-                           migration/1mb, migration/10mb and migration/100mb
+                           migration/1mb, migration/100mb and migration/500mb, or any other migration/Nmb
                          any subject: kv-get, kv-put, kv-list-1000, health-service-10, dns-srv-3, dnsperf-srv-3,
                            dns-a-3, dns-query-a-3, key-watchers, flap-100-instances, flap-100-instances-early, checks-200,
                            events-1000-instances (run it with -watchers=10000)

@@ -3,11 +3,14 @@ package dev.praetor.migration;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.migration.plan.ConsulView;
 import dev.praetor.migration.plan.Effects;
+import dev.praetor.migration.plan.LogEffects;
 import dev.praetor.migration.raft.AppendEntries;
 import dev.praetor.migration.raft.ConsulRaftClient;
 import dev.praetor.migration.raft.InstallSnapshot;
+import dev.praetor.migration.raft.LogReceiver;
 import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.migration.raft.RaftServer;
+import dev.praetor.migration.replay.Replica;
 import dev.praetor.migration.standby.ConsulServers;
 import dev.praetor.migration.standby.Download;
 import dev.praetor.migration.standby.LocalCluster;
@@ -40,12 +43,16 @@ final class ClusterEffects implements Effects {
     /** A backstop: the state machine has shorter timeouts, after which the call is interrupted. */
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
+    /** Short, because Consul's leader is waiting, and another voter can respond instead. */
+    private static final Duration TERM_TIMEOUT = Duration.ofSeconds(1);
+
     private final LocalCluster cluster;
     private final ConsulServers consul;
     private final ConsulMembership membership;
     private final RaftServer self;
     private final ConsulRaftClient raft;
     private final PeerRedirect peers;
+    private final ClusterLogEffects log;
     private final long term;
 
     /** Keeps an abandoned copy from finishing after a later one. */
@@ -59,6 +66,7 @@ final class ClusterEffects implements Effects {
             ServerContext context,
             Dialer dialer,
             Router router,
+            LogReceiver receiver,
             long term) {
         this.cluster = standby.cluster();
         this.consul = standby.consul();
@@ -68,6 +76,8 @@ final class ClusterEffects implements Effects {
         this.raft = new ConsulRaftClient(dialer, self);
         this.peers = new PeerRedirect(
                 router, context.datacenter(), context.settings().nodeName());
+        this.log = new ClusterLogEffects(
+                context, receiver, new LogSources(), new Replica(context.consensus(), consul::members), copying, term);
         this.term = term;
     }
 
@@ -91,6 +101,7 @@ final class ClusterEffects implements Effects {
     /** Forgets the token, and undoes the operation's temporary changes in the background. Idempotent. */
     void finish() {
         token = "";
+        log.finish();
         Runnable restore = peers.end();
         if (restore != null) {
             Thread.ofVirtual().name("migration").start(() -> Tasks.run("migration", restore));
@@ -154,6 +165,11 @@ final class ClusterEffects implements Effects {
     }
 
     @Override
+    public LogEffects log() {
+        return log;
+    }
+
+    @Override
     public long copy(ConsulServerLog server, long minIndex) throws IOException {
         try {
             copying.lockInterruptibly();
@@ -199,5 +215,23 @@ final class ClusterEffects implements Effects {
     void close() {
         raft.close();
         finish();
+    }
+
+    private final class LogSources implements ClusterLogEffects.Sources {
+        @Override
+        public long term(ConsulServerLog server) throws IOException {
+            return raft.appendEntries(membership.locate(server), AppendEntries.readTerm(), TERM_TIMEOUT)
+                    .term();
+        }
+
+        @Override
+        public Set<String> voters(ConsulServerLog server) throws IOException {
+            return ClusterEffects.this.voters(server);
+        }
+
+        @Override
+        public Download download(ConsulServerLog server) throws IOException {
+            return consul.snapshot(membership.locate(server), token);
+        }
     }
 }

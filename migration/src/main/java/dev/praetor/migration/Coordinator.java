@@ -3,11 +3,13 @@ package dev.praetor.migration;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.migration.plan.MoveRequest;
+import dev.praetor.migration.raft.LogReceiver;
 import dev.praetor.migration.settings.SettingsSources;
 import dev.praetor.migration.standby.Standby;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.protocol.Router;
+import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.endpoint.migration.MigrationControl;
 import dev.praetor.server.leader.LeaderTask;
@@ -25,6 +27,7 @@ public final class Coordinator implements ServerModule, MigrationControl {
     private final SettingsSources settings;
     private volatile @Nullable ConsulMembership membership;
     private final Router router;
+    private final LogReceiver receiver = new LogReceiver();
     private volatile @Nullable MigrationDriver driver;
 
     /** @param router calls the cluster that has the current state, including its peering methods */
@@ -33,6 +36,11 @@ public final class Coordinator implements ServerModule, MigrationControl {
         this.standby = standby;
         this.dialer = dialer;
         this.router = router;
+    }
+
+    /** Wraps the handler for Raft connections, on which Consul's leader sends its log. */
+    public ChannelTakeover raftPort(ChannelTakeover local) {
+        return receiver.raftPort(local);
     }
 
     @Override
@@ -44,7 +52,7 @@ public final class Coordinator implements ServerModule, MigrationControl {
                 ConsulMembership consul = new ConsulMembership(standby.consul(), context, settings);
                 membership = consul;
                 MigrationDriver started = new MigrationDriver(
-                        new ClusterEffects(consul, standby, context, dialer, router, term),
+                        new ClusterEffects(consul, standby, context, dialer, router, receiver, term),
                         context.clock(),
                         context.timers(),
                         () -> standby.inspectionGate().admit(term));

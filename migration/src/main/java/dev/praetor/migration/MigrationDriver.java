@@ -15,6 +15,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.ConsulServerStatus;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.model.migration.MigrationStatusBuilder;
 import dev.praetor.model.migration.ResolveOptions;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
@@ -57,6 +58,9 @@ final class MigrationDriver {
 
     @GuardedBy("this")
     private String loggedError = "";
+
+    @GuardedBy("this")
+    private String loggedReason = "";
 
     @GuardedBy("this")
     private boolean closed;
@@ -195,7 +199,7 @@ final class MigrationDriver {
                 .map(name -> new ConsulServerStatus(
                         name, status.consulServers().contains(new ConsulServerStatus(name, true))))
                 .toList();
-        return new MigrationStatus(status.phase(), status.pauseMs(), servers, status.step(), status.error());
+        return MigrationStatusBuilder.from(status).consulServers(servers).build();
     }
 
     @GuardedBy("this")
@@ -210,6 +214,13 @@ final class MigrationDriver {
                 LOG.atWarn().addKeyValue("error", status.error()).log("migration step failed");
             }
         }
+        if (!status.methodReason().equals(loggedReason) && !status.method().isEmpty()) {
+            LOG.atInfo()
+                    .addKeyValue("method", status.method())
+                    .addKeyValue("reason", status.methodReason())
+                    .log("chose the takeover's method");
+        }
+        loggedReason = status.methodReason();
         loggedStep = status.step();
         loggedError = status.error();
     }

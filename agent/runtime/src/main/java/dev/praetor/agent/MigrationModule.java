@@ -77,6 +77,7 @@ final class MigrationModule {
                 return router().call(method, request, caller);
             }
         });
+        network.wrapRaftPort(coordinator::raftPort);
         node = ServerNode.start(
                 settings,
                 agent.clock,

@@ -51,6 +51,7 @@ public enum HeapShare {
     GATEWAY_LINKS(Kind.OPERATION, 8, "a list of gateway services, or a gateway's virtual IPs"),
     IMPORTED_SERVICE(Kind.OPERATION, 4, 0, 48, "a service imported from a peer"),
     IMPORTED_PEER(Kind.OPERATION, 4, 0, 256, "all services imported from a peer, which are part of the state"),
+    CONSUL_LOG(Kind.OPERATION, 16, 8, 0, "the entries of Consul's Raft log that a takeover has not replayed yet"),
     SNAPSHOT_INSTALL(Kind.OPERATION, 3, "the free heap needed to serve reads while a Raft snapshot loads"),
 
     RAFT_BLOCK_CACHE(Kind.NATIVE, 64, 0, 4, "the Raft log's block cache"),

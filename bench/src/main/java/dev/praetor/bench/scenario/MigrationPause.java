@@ -12,6 +12,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -27,22 +29,38 @@ import java.util.zip.GZIPInputStream;
  * @param megabytes the approximate size of the uncompressed snapshot
  */
 public record MigrationPause(int megabytes) {
-    public static final List<MigrationPause> ALL =
-            List.of(new MigrationPause(1), new MigrationPause(10), new MigrationPause(100));
+    private static final List<Integer> DEFAULT_SIZES = List.of(1, 100, 500);
+    private static final Pattern NAME = Pattern.compile("migration/([1-9]\\d{0,2})mb");
+
+    /** The way back copies the whole state during the pause, which takes minutes above this size. */
+    private static final int MAX_MEGABYTES_BACK = 100;
 
     /** The snapshot bytes for each node of {@link ProductionData}. */
     private static final int BYTES_PER_NODE = 75_000;
 
     private static final String API = "/v1/praetor/migration";
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final Pattern PAUSE = Pattern.compile("\"PauseMs\":\\s*(\\d+)");
+    private static final Pattern METHOD = Pattern.compile("\"Method\":\\s*\"(\\w+)\"");
+
+    /** Returns the sizes that are named, as in {@code migration/30mb}, and the default ones for {@code migration}. */
+    public static List<MigrationPause> selected(Set<String> scenarios) {
+        Set<Integer> sizes = new TreeSet<>(scenarios.contains("migration") ? DEFAULT_SIZES : List.of());
+        for (String scenario : scenarios) {
+            Matcher name = NAME.matcher(scenario);
+            if (name.matches()) {
+                sizes.add(Integer.parseInt(name.group(1)));
+            }
+        }
+        return sizes.stream().map(MigrationPause::new).toList();
+    }
 
     public String name() {
         return "migration/" + megabytes + "mb";
     }
 
     /**
-     * Runs one round trip with {@code count} servers of each product.
+     * Runs a takeover and, for small states, the way back, with {@code count} servers of each product.
      *
      * @throws IOException if a migration fails or loses a write
      */
@@ -55,15 +73,23 @@ public record MigrationPause(int megabytes) {
             Bulk.send(old, data.transactions(), data::transaction);
             List<Measurement> results = new ArrayList<>();
             results.add(new Measurement(name() + ": uncompressed snapshot", "MB", snapshotBytes(old.address()) / 1e6));
-            try (Servers standbys = old.startStandbys(praetor)) {
+            try (Servers standbys = old.startStandbys(praetor, heapMegabytes())) {
                 awaitCount(old.address(), "/v1/operator/raft/configuration", "\"standby-", count);
                 awaitCount(standbys.address(), API, "\"standby\"", 1);
                 results.addAll(migrate("run", standbys.address(), old.clients().getFirst()));
-                awaitCount(standbys.address(), API, "\"Following\":true", count);
-                results.addAll(migrate("back", standbys.address(), old.clients().getFirst()));
+                if (megabytes <= MAX_MEGABYTES_BACK) {
+                    awaitCount(standbys.address(), API, "\"Following\":true", count);
+                    results.addAll(
+                            migrate("back", standbys.address(), old.clients().getFirst()));
+                }
             }
             return results;
         }
+    }
+
+    /** The state takes about twice the snapshot's size, and the quota is half of the heap. */
+    private int heapMegabytes() {
+        return 1_024 + 6 * megabytes;
     }
 
     private List<Measurement> migrate(String direction, InetSocketAddress server, InetSocketAddress agent)
@@ -85,7 +111,9 @@ public record MigrationPause(int megabytes) {
             if (!pause.find() || !status.contains("\"Phase\":\"" + phase + "\"")) {
                 throw new IOException("migrate " + direction + " failed: " + status);
             }
-            String prefix = name() + ": " + direction;
+            Matcher method = METHOD.matcher(status);
+            String prefix = name() + ": " + direction + (method.find() ? " by " + method.group(1) : "");
+            System.err.println(status.strip());
             return List.of(
                     new Measurement(prefix + ", reported pause", "ms", Long.parseLong(pause.group(1))),
                     new Measurement(
@@ -142,7 +170,7 @@ public record MigrationPause(int megabytes) {
         try (SimpleClient client = new SimpleClient(server, TIMEOUT)) {
             while (occurrences(client.call(Requests.get(path)).body(), text) < count) {
                 if (System.nanoTime() - started > TIMEOUT.toNanos()) {
-                    throw new IOException(path + " did not list " + text + " " + count + " times within five minutes");
+                    throw new IOException(path + " did not list " + text + " " + count + " times within 30 minutes");
                 }
                 Pause.ofMillis(250);
             }

@@ -42,6 +42,7 @@ public final class Servers implements Target {
     private final Settings settings;
     private final List<CpuLimit> limits = new ArrayList<>();
     private final @Nullable Servers neighbors;
+    private String standbyJavaOptions = "";
     private int leader;
     private int killedServer;
 
@@ -85,8 +86,13 @@ public final class Servers implements Target {
         return start(executable, settings, false, null);
     }
 
-    /** Starts as many migration standbys as this cluster has servers, and returns once they relay writes to it. */
-    public Servers startStandbys(String praetor) throws IOException, InterruptedException {
+    /**
+     * Starts as many migration standbys as this cluster has servers, and returns once they relay writes to it.
+     *
+     * @param heapMegabytes their heap, unless {@code PRAETOR_JAVA_OPTIONS} is set
+     */
+    public Servers startStandbys(String praetor, int heapMegabytes) throws IOException, InterruptedException {
+        standbyJavaOptions = "-Xmx" + heapMegabytes + "m";
         List<String> hcl = new ArrayList<>(settings.hcl());
         hcl.add("migration { from_consul = true }");
         hcl.add("retry_join = [\"%s:%d\"]".formatted(addresses.getFirst(), SERVER + 1));
@@ -187,8 +193,11 @@ public final class Servers implements Target {
                     .subList(0, settings.servers())
                     .forEach(address -> command.add("-retry-join=" + address + ":" + (SERVER + 1)));
         }
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        if (neighbors != null) {
+            builder.environment().putIfAbsent("PRAETOR_JAVA_OPTIONS", neighbors.standbyJavaOptions);
+        }
+        return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         serverDirectory.resolve("log").toFile()))
                 .start();

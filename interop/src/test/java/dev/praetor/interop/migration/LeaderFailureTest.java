@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("consul")
 final class LeaderFailureTest {
-    private static final List<String> RUN = List.of("rehearse", "hold", "fence", "cut", "copy", "seal", "activate");
+    private static final List<String> RUN =
+            List.of("rehearse", "prove", "hold", "fence", "cut", "tail", "seal", "activate");
     private static final List<String> BACK = List.of("rehearse", "hold", "copy", "unseal", "elect");
     private static final String SELECTED = System.getProperty("praetor.migration.steps", ".*");
     private static final String FAST_ELECTIONS = "performance { raft_multiplier = 3 }";
@@ -50,7 +51,7 @@ final class LeaderFailureTest {
     void deposedPraetorLeaderResumes() {
         try (LoadedDatacenter datacenter = new LoadedDatacenter(directory, FAST_ELECTIONS)) {
             for (String direction : List.of("run", "back")) {
-                for (String step : List.of("copy", direction.equals("run") ? "seal" : "unseal")) {
+                for (String step : direction.equals("run") ? List.of("tail", "seal") : List.of("copy", "unseal")) {
                     datacenter.prepare(direction);
                     Machine leader = leaderOf(datacenter.praetor);
                     var _ = datacenter.startUntil(direction, step);

@@ -40,6 +40,9 @@ final class RoundTripTest {
             for (String direction : List.of("run", "back", "run", "back", "run", "back")) {
                 datacenter.awaitReady();
                 datacenter.move(direction);
+                assertThat(Machine.field(datacenter.status(), "Method"))
+                        .as(datacenter::status)
+                        .isEqualTo(direction.equals("run") ? "log" : "");
                 assertThat(server.put(API + "/" + direction, ""))
                         .as("a repeated request")
                         .contains(datacenter.phase());

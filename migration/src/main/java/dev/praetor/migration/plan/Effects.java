@@ -52,6 +52,8 @@ public interface Effects {
     /** Returns the IDs of the voters in a server's latest configuration. */
     Set<String> voters(ConsulServerLog server) throws IOException;
 
+    LogEffects log();
+
     /** Takes a stale snapshot, restores it unless it is older than {@code minIndex}, and returns its index. */
     long copy(ConsulServerLog server, long minIndex) throws IOException;
 

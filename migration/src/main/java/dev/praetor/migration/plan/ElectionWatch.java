@@ -2,6 +2,7 @@ package dev.praetor.migration.plan;
 
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
+import java.util.List;
 
 /** Waits for Consul to elect a leader. */
 final class ElectionWatch {
@@ -16,7 +17,11 @@ final class ElectionWatch {
      * server's claim to be the leader would prove nothing: it may be an old leader that has not seen the fence.
      */
     static void start(Scope scope, MigrationRecord record, Runnable onElected) {
-        record.servers().forEach(server -> poll(scope, server, record.term(), onElected));
+        start(scope, record.servers(), record.term(), onElected);
+    }
+
+    static void start(Scope scope, List<ConsulServerLog> servers, long term, Runnable onElected) {
+        servers.forEach(server -> poll(scope, server, term, onElected));
     }
 
     private static void poll(Scope scope, ConsulServerLog server, long term, Runnable onElected) {

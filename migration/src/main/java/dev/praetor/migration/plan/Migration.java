@@ -70,14 +70,15 @@ public final class Migration {
         scheduler.advance(now);
         movingBack = move.back();
         dryRun = move.dryRun();
-        progress.rehearsed(0);
         if (isIn(MigrationRecord.CONFLICT)) {
             progress.fail(MigrationRecord.CONFLICT_ADVICE);
         } else if (move.back() != isIn(MigrationRecord.ACTIVE)) {
             progress.succeed();
         } else if (move.back()) {
+            progress.begin();
             new Handback(context, move, followers).start();
         } else {
+            progress.begin();
             new Takeover(context, move, followers).start();
         }
         return true;
@@ -100,6 +101,7 @@ public final class Migration {
         context.abandon();
         scheduler.advance(now);
         dryRun = false;
+        progress.begin();
         progress.enter(RESOLVE);
         Resolution resolution = new Resolution(context, followers);
         if (keepPraetor) {
@@ -155,7 +157,16 @@ public final class Migration {
                         server.name(), context.heartbeats().reaches(server)))
                 .sorted(Comparator.comparing(ConsulServerStatus::name))
                 .toList();
-        return new MigrationStatus(record().phase(), pauseMs, servers, progress.step(), progress.error());
+        return new MigrationStatus(
+                record().phase(),
+                pauseMs,
+                servers,
+                progress.step(),
+                progress.error(),
+                progress.method(),
+                progress.methodReason(),
+                progress.rehearsalMs(),
+                null);
     }
 
     private boolean isIn(String phase) {

@@ -6,6 +6,8 @@ final class Progress {
     private String step = "";
     private String error = "";
     private long rehearsalMs;
+    private String method = "";
+    private String methodReason = "";
 
     /** Returns the step in progress, or an empty string. */
     String step() {
@@ -18,6 +20,26 @@ final class Progress {
 
     long rehearsalMs() {
         return rehearsalMs;
+    }
+
+    String method() {
+        return method;
+    }
+
+    String methodReason() {
+        return methodReason;
+    }
+
+    /** Records how the takeover moves the state, and why. */
+    void choose(String chosen, String reason) {
+        method = chosen;
+        methodReason = reason;
+    }
+
+    /** Forgets the results of the last operation. */
+    void begin() {
+        rehearsed(0);
+        choose("", "");
     }
 
     void enter(String next) {

@@ -48,10 +48,11 @@ final class Scope {
         scheduler.schedule(delay, this::isOpen, task);
     }
 
-    <R> void call(long timeout, Call.Operation<R> operation, Consumer<R> onSuccess, Consumer<String> onFailure) {
+    <R> Call<R> call(long timeout, Call.Operation<R> operation, Consumer<R> onSuccess, Consumer<String> onFailure) {
         Call<R> call = new Call<>(this, operation, onSuccess, onFailure);
         scheduler.send(call);
         scheduler.schedule(timeout, call::isAwaited, () -> call.fail("no response within " + timeout + " ms"));
+        return call;
     }
 
     /** Changes Praetor's cluster. There is no timeout, so that a later change cannot overtake this one. */

@@ -4,6 +4,7 @@ import dev.praetor.migration.raft.AppendEntries;
 import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.operator.RaftStats;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,22 +13,39 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to take over, up to the commit of {@code sealing}: check, rehearse, hold, fence, cut and copy. Each
- * method is a step that names its successor. None of them seals, so any failure can abort and leave Consul in charge.
+ * One attempt to take over, up to the commit of {@code sealing}: check, rehearse, hold, fence, cut, and bring Praetor's
+ * state to the cut. {@link LogMethod} does the rehearsal and that last step; if it cannot, the whole state is copied
+ * during the pause. Each method is a step that names its successor. None of them seals, so any failure can abort and
+ * leave Consul in charge.
  */
 final class Takeover {
 
     private static final long CHECK_TIMEOUT = 60_000;
-    private static final long COPY_GRACE = 60_000;
     private static final long SNAPSHOT_RETRY_DELAY = 20;
     private static final long SEALING_COMMIT_TIMEOUT = 10_000;
+    private static final long ELECTION_TIMEOUT = 30_000;
+
+    /** Lets a new Consul leader reach its followers, and clients finish the requests that were held. */
+    private static final long SETTLE_DELAY = 1_000;
+
+    /** How many pauses may end without a usable tail before the full copy is tried. */
+    private static final int MAX_TAILS = 3;
 
     private final Context context;
     private final MoveRequest move;
     private final FollowerSync followers;
-    private final Scope scope;
+    private final Copies copies;
+
+    /** Replaced when a pause ends without a result. */
+    private Scope scope;
+
+    /** Null unless Consul's log is being followed. */
+    private @Nullable LogMethod replica;
+
+    private int failedTails;
 
     /** Consul's voters, with the longest log first once that is known. */
     private List<ConsulServerLog> servers = List.of();
@@ -39,6 +57,7 @@ final class Takeover {
         this.context = context;
         this.move = move;
         this.followers = followers;
+        this.copies = new Copies(context);
         this.scope = context.newScope();
     }
 
@@ -49,19 +68,32 @@ final class Takeover {
                 Effects::preflight,
                 voters -> {
                     servers = voters;
-                    context.progress().enter("rehearse");
-                    // The first copy warms up the JVM.
-                    rehearse(() -> rehearse(this::compareLogs));
+                    replica = new LogMethod(
+                            context,
+                            move,
+                            voters,
+                            copies,
+                            new LogMethod.Outcomes(this::compareLogs, this::fallBack, this::abort));
+                    replica.start();
                 },
                 this::abort);
     }
 
-    private void rehearse(Runnable next) {
-        long started = context.now();
-        copy(0, _ -> {
-            context.progress().rehearsed(context.now() - started);
-            next.run();
-        });
+    private void fallBack(String reason) {
+        stopFollowing();
+        context.progress().choose(MigrationStatus.COPY, reason);
+        rehearse();
+    }
+
+    /** Times the full copy, unless that has been done. A slow first copy is repeated, because the JVM was cold. */
+    private void rehearse() {
+        if (copies.rehearsals() > 1
+                || (copies.rehearsals() == 1 && move.allows(context.progress().rehearsalMs()))) {
+            compareLogs();
+            return;
+        }
+        context.progress().enter("rehearse");
+        copies.rehearse(scope, servers.getFirst(), 0, _ -> rehearse(), this::abort);
     }
 
     /** Finds a server that would fail the cut, before that costs Consul an election. */
@@ -80,13 +112,15 @@ final class Takeover {
     private void readTerms() {
         callAll("a Raft request", Effects::readTerm, terms -> {
             long copyMs = context.progress().rehearsalMs();
-            if (!move.allows(copyMs)) {
-                abort(move.tooSlow(copyMs));
+            if (replica == null && !move.allows(copyMs)) {
+                abort(move.tooSlow(copyMs) + ". The state must be copied during the pause, because "
+                        + context.progress().methodReason());
             } else if (move.dryRun()) {
+                stopFollowing();
                 context.progress().succeed();
             } else {
                 sortByLog(terms);
-                redirectPeers(() -> context.store().reserveTerm(scope, terms.max(RaftResponse::term), this::hold));
+                redirectPeers(() -> context.store().reserveTerm(scope, terms.max(RaftResponse::term), this::refresh));
             }
         });
     }
@@ -100,6 +134,14 @@ final class Takeover {
                 },
                 _ -> next.run(),
                 this::abort);
+    }
+
+    private void refresh(long term) {
+        if (replica == null) {
+            hold(term);
+        } else {
+            replica.refresh(() -> hold(term));
+        }
     }
 
     private void hold(long term) {
@@ -148,10 +190,12 @@ final class Takeover {
         long cut = servers.get(Context.majority(servers) - 1).lastIndex();
         callAll("reading the Raft configuration", Effects::voters, voters -> {
             Set<String> ids = servers.stream().map(ConsulServerLog::id).collect(Collectors.toSet());
-            if (servers.stream().allMatch(server -> voters.of(server).equals(ids))) {
+            if (!servers.stream().allMatch(server -> voters.of(server).equals(ids))) {
+                abort("Consul's voters changed after the preflight; try again");
+            } else if (replica == null) {
                 commitCut(term, cut);
             } else {
-                abort("Consul's voters changed after the preflight; try again");
+                replica.applyTail(cut, lastTerm, () -> commitSealing(term, cut), this::retry);
             }
         });
     }
@@ -170,7 +214,7 @@ final class Takeover {
     /** Repeats the copy until the server has applied the cut, which it does in the background. */
     private void copyCut(long term, long cut) {
         context.progress().enter("copy");
-        copy(cut, index -> {
+        Consumer<Long> next = index -> {
             if (index < cut) {
                 scope.after(SNAPSHOT_RETRY_DELAY, () -> copyCut(term, cut));
             } else if (index > cut) {
@@ -178,11 +222,43 @@ final class Takeover {
             } else {
                 commitSealing(term, cut);
             }
+        };
+        copies.copy(scope, servers.getFirst(), cut, next, this::abort);
+    }
+
+    /** Ends a pause whose tail was unusable, and prepares another once Consul has a leader. */
+    private void retry(String reason) {
+        failedTails++;
+        resumeConsul(() -> {
+            pausedAt = OptionalLong.empty();
+            fenced = false;
+            scope = context.newScope();
+            context.progress().enter("elect");
+            context.progress().stall(reason + "; trying again");
+            Scope electing = context.newScope();
+            electing.after(ELECTION_TIMEOUT, () -> {
+                electing.close();
+                abort(reason + ", and Consul has not elected a leader since; check its servers");
+            });
+            ElectionWatch.start(
+                    electing,
+                    servers,
+                    context.store().record().term(),
+                    () -> scope.after(SETTLE_DELAY, () -> prepareAgain(reason)));
         });
+    }
+
+    private void prepareAgain(String reason) {
+        if (replica != null && failedTails < MAX_TAILS) {
+            replica.resume();
+        } else {
+            fallBack("the end of the log was unusable in " + MAX_TAILS + " pauses; the last time, " + reason);
+        }
     }
 
     private void commitSealing(long term, long cut) {
         scope.close();
+        stopFollowing();
         context.progress().enter("seal");
         // A leader that cannot commit must not keep Consul fenced.
         Scope committing = context.newScope();
@@ -191,15 +267,6 @@ final class Takeover {
             committing.close();
             new Sealing(context, followers, pausedAt).seal(servers);
         });
-    }
-
-    private void copy(long minIndex, Consumer<Long> next) {
-        ConsulServerLog source = servers.getFirst();
-        scope.call(
-                COPY_GRACE + 2 * move.maxPauseMs(),
-                effects -> effects.copy(source, minIndex),
-                next,
-                reason -> abort("could not copy the snapshot of " + source.name() + ": " + reason));
     }
 
     private <R> void callAll(String description, Scope.Request<R> request, Consumer<Responses<R>> next) {
@@ -219,16 +286,29 @@ final class Takeover {
                 .toList();
     }
 
+    private void stopFollowing() {
+        if (replica != null) {
+            replica.close();
+            replica = null;
+        }
+    }
+
     private void abort(String reason) {
         scope.close();
+        stopFollowing();
         if (pausedAt.isEmpty()) {
             context.progress().fail(reason);
-            return;
+        } else {
+            resumeConsul(() -> context.progress().fail(reason + ". Consul is still in charge"));
         }
+    }
+
+    private void resumeConsul(Runnable next) {
+        scope.close();
         context.heartbeats().stop();
         context.startElection(
                 context.newScope(),
                 fenced ? servers : List.of(),
-                () -> context.store().release(() -> context.progress().fail(reason + ". Consul is still in charge")));
+                () -> context.store().release(next));
     }
 }

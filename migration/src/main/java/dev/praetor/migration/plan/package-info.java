@@ -50,7 +50,8 @@
  *   <dd>The record is one row in Praetor's replicated state, so it survives the crash of Praetor's leader. It holds the
  *       phase (see the diagram), the last reserved term, and Consul's servers with the ends of their logs.
  *   <dt>preflight, rehearsal
- *   <dd>Checks that Consul's version and setup allow a takeover, and a trial copy that estimates the pause.
+ *   <dd>Checks that Consul's version and setup allow a takeover, and the work before the pause: a copy of the state,
+ *       and the proof that replaying Consul's log keeps that copy current.
  *   <dt>reserved term
  *   <dd>A term of Consul's Raft for Praetor's messages, at least 1,000 above any that Praetor has seen. Praetor commits
  *       it to the record before using it, so every attempt has a higher term than all earlier ones. It is unrelated to
@@ -62,6 +63,8 @@
  *       log. A fence is temporary: if Praetor's heartbeats stop, Consul elects a leader in a still higher term.
  *   <dt>cut
  *   <dd>The highest index that a majority has stored. Every acknowledged write is at or below it.
+ *   <dt>replica, tail
+ *   <dd>The replica is Praetor's copy of Consul's state at some index. The tail is the entries from there to the cut.
  *   <dt>seal
  *   <dd>A configuration whose only voter is Praetor's leader, appended to a server's log. Praetor never takes part in
  *       Consul's elections. So by the voter rule, a sealed server can neither win an election nor vote in one. A seal
@@ -73,7 +76,7 @@
  * <h2>Phases</h2>
  *
  * <pre>
- *                    hold, fence, cut, copy
+ *                    hold, fence, cut, tail
  *      STANDBY  --------------------------------&gt;  SEALING
  *   Consul writes  &lt;-----------------------------  Praetor waits
  *         ^          Consul has elected a leader      |
@@ -101,8 +104,10 @@
  *   <li>Read where each log ends, and compute the cut. Give up unless all logs end in the same term, so that the log
  *       rule makes their indexes comparable. Also give up unless every server lists the same voters as the preflight
  *       found, so that Praetor and Consul agree on what a majority is.
- *   <li>Tell the server with the longest log to apply it up to the cut, and download its snapshot of exactly that
- *       index. Restore this <em>copy</em> through Praetor's own Raft log. It replaces the data, but not the record.
+ *   <li>Bring Praetor's state to exactly the cut. Normally that means replaying the tail, as the next section
+ *       describes. The fallback is a <em>full copy</em>: tell the server with the longest log to apply it up to the
+ *       cut, download its snapshot of that index, and restore it. Either way, the <em>copy</em> goes through Praetor's
+ *       own Raft log. It replaces the data, but not the record.
  *   <li>Commit {@code sealing}, with the end of each log.
  *   <li>Send each server the seal in T.
  *   <li>Once a majority has accepted it, commit {@code active}, which ends the hold.
@@ -121,6 +126,43 @@
  *
  * <p><b>Why no write is lost.</b> A write that Consul acknowledged in a term below T is on a majority, so it is at or
  * below the cut, and in the copy. A write in a later term needs a new leader, and then the seal fails, as just shown.
+ *
+ * <h2>Following the log</h2>
+ *
+ * A full copy takes time in proportion to the state's size, so it should not be part of the pause. Consul already lists
+ * every standby as a <em>non-voter</em>, which receives the log but has no part in elections or commits. During an
+ * attempt, and only then, Praetor's leader accepts that log. The rehearsal has four steps:
+ *
+ * <ol>
+ *   <li><b>Follow.</b> Wait for the first entries from Consul's leader, and buffer them from then on.
+ *   <li><b>Copy.</b> Restore a snapshot, whose index is S. This is the replica.
+ *   <li><b>Prove.</b> Request a second snapshot, replay the entries from S to its index, and require equal states.
+ *   <li><b>Catch up.</b> Replay entries until a round is short. The tail is then about as short as that round.
+ * </ol>
+ *
+ * <p><b>The invariant: the replica is Consul's state at a committed index.</b> An entry is replayed only after a leader
+ * has declared it committed, because a new leader may overwrite any other. After the fence no leader is left to do
+ * that, so Praetor uses the log rule. All voters' logs end in one term, so the entry at the cut has that term. If the
+ * buffer has an entry with that index and term, it has the same entries before it as the voters. They are on a majority
+ * and in every future leader's log, so the replica stays valid even if this pause is abandoned.
+ *
+ * <p>Praetor translates only Consul's frequent commands. After any other, or if the buffer has missed entries, it makes
+ * a new copy. If that happens in the tail, or the tail does not arrive, it first ends the pause with TimeoutNow. It
+ * falls back to the full copy after five copies or three pauses, or at once if the proof fails.
+ *
+ * <p>The proof tests the translation on this cluster and release, but only for the commands between the two snapshots.
+ * A command that is first seen later relies on the translation's own tests.
+ *
+ * <p>Following must not change how Consul behaves:
+ *
+ * <ul>
+ *   <li>A standby never responds to {@code Status.RaftStats}, so autopilot never finds it healthy and never promotes it.
+ *       It keeps entries only in memory, so it also acknowledges nothing if a configuration lists it as a voter.
+ *   <li>A response repeats the request's term. An old leader gets an error, because a higher term or a rejected
+ *       heartbeat would make any leader step down.
+ *   <li>Consul counts even a non-voter when it verifies its leadership for a consistent read. So the standby
+ *       acknowledges a request only if a majority of the voters has just confirmed the sender's term.
+ * </ul>
  *
  * <h2>An example</h2>
  *
@@ -261,13 +303,18 @@
  *       and relay to a Consul that can never elect a leader.
  *   <li><b>Use {@code consul leave} as the fence.</b> It cannot be undone if the copy fails, and the last server
  *       accepts writes again when it restarts.
- *   <li><b>Follow Consul's log as a non-voter.</b> Praetor would have to apply every log command of every Consul
- *       release, and would still need a fence and a seal.
+ *   <li><b>Follow Consul's log without a fence and a seal.</b> A non-voter cannot know that it has the last write, and
+ *       cannot stop the next one.
+ *   <li><b>Translate every command.</b> Consul has dozens, which change between releases. A rare one would be wrong
+ *       without anyone noticing, whereas a new snapshot is always right.
+ *   <li><b>Become a voter, to be sure of having the tail.</b> Consul would then depend on Praetor for its quorum before
+ *       anything has been proven.
  * </ul>
  *
  * <h2>The code</h2>
  *
- * {@link Migration} is the entry point. {@link Takeover} runs takeover steps 1 to 5 and {@link Sealing} the rest;
+ * {@link Migration} is the entry point. {@link Takeover} runs takeover steps 1 to 5, with {@link LogMethod} for the
+ * replica, and {@link Sealing} the rest.
  * {@link Handback} runs handback steps 1 to 4 and {@link Unsealing} the rest. While Praetor is active,
  * {@link FollowerSync} sends the sealed servers snapshots for their stale reads, and {@link ConsulWatch} inspects them.
  * {@link Resolution} carries out the operator's decision. {@link MigrationStore} commits the record.

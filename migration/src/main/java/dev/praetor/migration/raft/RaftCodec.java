@@ -9,13 +9,13 @@ import java.util.List;
 
 /** Encodes requests, each with its type byte, and decodes responses. */
 final class RaftCodec {
-    private static final int APPEND_ENTRIES = 0;
-    private static final int INSTALL_SNAPSHOT = 2;
+    static final int APPEND_ENTRIES = 0;
+    static final int INSTALL_SNAPSHOT = 2;
     private static final int TIMEOUT_NOW = 3;
 
     private static final int PROTOCOL_VERSION = 3;
     private static final int SNAPSHOT_VERSION = 1;
-    private static final int CONFIGURATION_ENTRY = 5;
+    static final int CONFIGURATION_ENTRY = 5;
     private static final int VOTER = 0;
 
     private static final MsgpackFields RESPONSE =
@@ -85,17 +85,16 @@ final class RaftCodec {
         long term = 0;
         for (int field = in.nextField(); field >= 0; field = in.nextField()) {
             switch (field) {
-                case 0 -> lastLog = counter(in, "LastLog");
+                case 0 -> lastLog = requireCounter("LastLog", in.uint64());
                 case 1 -> success = in.bool();
-                default -> term = counter(in, "Term");
+                default -> term = requireCounter("Term", in.uint64());
             }
         }
         return new RaftResponse(term, success, lastLog);
     }
 
-    /** Reads a term or index that callers can compare and increase as a signed number. */
-    private static long counter(MsgpackReader in, String name) {
-        long value = in.uint64();
+    /** Returns a term or index if callers can compare and increase it as a signed number. */
+    static long requireCounter(String name, long value) {
         if (value < 0 || value > Long.MAX_VALUE / 2) {
             throw new MsgpackException(name + " " + Long.toUnsignedString(value) + " is out of range");
         }
@@ -128,7 +127,7 @@ final class RaftCodec {
         });
     }
 
-    private static void number(MsgpackWriter out, String name, long value) {
+    static void number(MsgpackWriter out, String name, long value) {
         out.key(name);
         out.uint64(value);
     }

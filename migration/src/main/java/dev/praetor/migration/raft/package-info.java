@@ -1,4 +1,4 @@
-/** The three Raft messages that Praetor sends to Consul's servers (wire-rpc.md section 10). */
+/** The Raft messages that Praetor exchanges with Consul's servers (wire-rpc.md section 10). */
 @NullMarked
 package dev.praetor.migration.raft;
 

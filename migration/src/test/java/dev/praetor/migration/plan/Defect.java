@@ -4,6 +4,10 @@ package dev.praetor.migration.plan;
 enum Defect {
     NONE,
     COPY_BEFORE_CUT,
+    /** Entries are replayed as they first arrived, and the proof is skipped. */
+    UNCOMMITTED_ENTRIES,
+    SHORT_TAIL,
+    UNTRANSLATED_SKIPPED,
     NO_SEAL,
     MINORITY_SEAL,
     RECOVERY_IGNORES_LOGS,

@@ -20,5 +20,9 @@ enum Fault {
     RESPONSE_LOST,
     /** The operation fails, and a message takes effect much later. */
     REQUEST_DELAYED,
-    STRAY_TIMEOUT_NOW
+    STRAY_TIMEOUT_NOW,
+    /** The messages that carry Consul's log to Praetor are lost or late. */
+    LOG_DISRUPTED,
+    /** Consul accepts a write that Praetor cannot replay. */
+    UNTRANSLATED_ENTRY
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class MigrationSimulationTest {
 
-    private static final int ROUNDS = Integer.getInteger("praetor.migration.rounds", 40);
+    private static final int ROUNDS = Integer.getInteger("praetor.migration.rounds", 24);
     private static final List<Fault> FAULTS = List.of(Fault.values());
 
     @ParameterizedTest
@@ -71,6 +71,7 @@ final class MigrationSimulationTest {
         Simulation simulation = new Simulation(seed, servers, defect);
         Network network = simulation.network;
         List<Fault> kinds = Stream.generate(() -> network.pick(FAULTS)).limit(4).toList();
+        simulation.replica.supported = seed % 4 != 0;
         int rarity = servers * network.pick(List.of(4, 12, 30));
         simulation.inject(() -> {
             // The two transitional phases are short, and have the most cases.

@@ -103,6 +103,7 @@ final class MigrationTest {
 
     @Test
     void aLateAbortDoesNotDeposeConsulsNewLeader() {
+        world.replica.supported = false;
         world.submit(RUN);
         world.await("no copy", () -> world.migration().status().step().equals("copy"));
         world.replaceLeader(30_000, 10_000);

@@ -3,11 +3,12 @@ package dev.praetor.migration.plan;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.migration.plan.ModelLog.Entry;
 import dev.praetor.migration.plan.ModelLog.Position;
-import dev.praetor.migration.plan.ModelLog.Snapshot;
 import dev.praetor.migration.raft.AppendEntries;
+import dev.praetor.migration.raft.ConsulLog;
 import dev.praetor.migration.raft.InstallSnapshot;
 import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.migration.raft.RaftServer;
+import dev.praetor.model.migration.ConsulLogEntry;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.operator.RaftStats;
@@ -22,7 +23,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the production state machine for one of Praetor's terms, and performs its calls on the simulation. */
-final class ModelLeader implements Effects {
+final class ModelLeader implements Effects, LogEffects {
+
+    private interface Change {
+        void run() throws IOException;
+    }
 
     private record Export(long index, BigInteger state) implements State {
         @Override
@@ -46,6 +51,7 @@ final class ModelLeader implements Effects {
     private long wakesAt;
     private boolean holding;
     private boolean silence;
+    private long duration;
 
     ModelLeader(Simulation world, String id) {
         this.world = world;
@@ -92,12 +98,13 @@ final class ModelLeader implements Effects {
     private <R> void perform(Call<R> call) {
         network.after(network.latency(), () -> {
             silence = false;
+            duration = 0;
             Outcome<R> outcome = call.perform(this);
             if (outcome instanceof Outcome.Failure<R>(RuntimeException bug)) {
                 throw bug;
             }
             if (!silence) {
-                input(network.latency(), () -> migration.complete(call, outcome, network.now()));
+                input(duration + network.latency(), () -> migration.complete(call, outcome, network.now()));
             }
         });
     }
@@ -150,7 +157,7 @@ final class ModelLeader implements Effects {
 
     @Override
     public RaftResponse install(ConsulServerLog server, InstallSnapshot request, State state) throws IOException {
-        Snapshot snapshot = new Snapshot(
+        ModelLog.Snapshot snapshot = new ModelLog.Snapshot(
                 request.lastLogIndex(),
                 request.lastLogTerm(),
                 ids(request.voters()),
@@ -205,12 +212,76 @@ final class ModelLeader implements Effects {
     }
 
     @Override
+    public LogEffects log() {
+        return this;
+    }
+
+    @Override
+    public void follow(ConsulLog log, List<ConsulServerLog> voters) throws IOException {
+        if (!world.replica.supported) {
+            throw new IOException("a server is too old");
+        }
+        if (leads()) {
+            world.feed.follow(log);
+        }
+    }
+
+    @Override
+    public void startReplica(long index) throws IOException {
+        change(() -> world.replica.index = index);
+    }
+
+    @Override
+    public void replay(List<ConsulLogEntry> entries) throws IOException {
+        change(() -> world.replica.replay(entries, migration.status().step().equals("tail")));
+    }
+
+    @Override
+    public LogEffects.Snapshot snapshot(ConsulServerLog server) throws IOException {
+        Export snapshot = download(server);
+        return new LogEffects.Snapshot() {
+            @Override
+            public long index() {
+                return snapshot.index();
+            }
+
+            @Override
+            public Optional<String> difference() {
+                return snapshot.state().equals(world.state) || world.defect == Defect.UNCOMMITTED_ENTRIES
+                        ? Optional.empty()
+                        : Optional.of("a write differs");
+            }
+        };
+    }
+
+    @Override
+    public void awaitStandbys() {
+        // The model has one replicated state.
+    }
+
+    @Override
+    public long checkReplica() {
+        return world.replica.index;
+    }
+
+    private Export download(ConsulServerLog server) throws IOException {
+        try {
+            Export snapshot = send(world.step(), server, target -> {
+                target.log.takeSnapshot();
+                return new Export(target.log.stateIndex(), target.log.state());
+            });
+            duration = world.copyMillis;
+            return snapshot;
+        } finally {
+            // Outside the pause, only the connection's own timeout would end a silent transfer.
+            silence &= holding;
+        }
+    }
+
+    @Override
     public long copy(ConsulServerLog server, long minIndex) throws IOException {
-        Export snapshot = send(world.step(), server, target -> {
-            target.log.takeSnapshot();
-            return new Export(target.log.stateIndex(), target.log.state());
-        });
-        if (minIndex > 0 && network.random.nextInt(4) == 0) {
+        Export snapshot = download(server);
+        if (holding && network.random.nextInt(4) == 0) {
             // Consul applies committed entries in the background.
             return world.defect == Defect.COPY_BEFORE_CUT ? minIndex : minIndex - 1;
         }
@@ -228,6 +299,7 @@ final class ModelLeader implements Effects {
     @Override
     public void hold() throws IOException {
         change(() -> holding = world.defect != Defect.NO_HOLD);
+        duration = world.holdMillis;
     }
 
     @Override
@@ -250,7 +322,7 @@ final class ModelLeader implements Effects {
         }
     }
 
-    private void change(Runnable change) throws IOException {
+    private void change(Change change) throws IOException {
         Fault fault = world.step();
         if (!leads() || fault == Fault.REQUEST_LOST) {
             throw new IOException("not committed");

@@ -34,6 +34,10 @@ final class ModelServer {
 
     final String id;
     final ModelLog log;
+
+    /** Called whenever this server, as the leader, would replicate to a standby. */
+    Consumer<ModelServer> nonVoter = _ -> {};
+
     private final Network network;
     private final Writes writes;
     private final List<ModelServer> all;
@@ -69,6 +73,10 @@ final class ModelServer {
 
     boolean isLeader() {
         return role == Role.LEADER;
+    }
+
+    long term() {
+        return term;
     }
 
     void crash(long duration) {
@@ -267,6 +275,7 @@ final class ModelServer {
 
     private void replicate() {
         peers().forEach(this::replicateTo);
+        nonVoter.accept(this);
     }
 
     private void replicateTo(ModelServer peer) {

@@ -25,10 +25,18 @@ final class Simulation {
     final List<ModelServer> consul = new ArrayList<>();
     final Defect defect;
     final Writes writes = new Writes();
+    final ModelFeed feed;
+    final ModelReplica replica = new ModelReplica(this);
     MigrationRecord record = MigrationRecord.INITIAL;
     BigInteger state = BigInteger.ZERO;
     long index;
     int installs;
+
+    /** How long it takes to transfer a snapshot from Consul. */
+    long copyMillis;
+
+    /** How long a hold waits for the writes in flight. */
+    long holdMillis;
 
     private Supplier<Fault> faults = () -> Fault.NONE;
     private ModelLeader leader;
@@ -41,6 +49,8 @@ final class Simulation {
         boolean wal = network.random.nextBoolean();
         boolean preVote = network.random.nextInt(4) > 0;
         ids.forEach(id -> consul.add(new ModelServer(id, new ModelLog(ids, wal), preVote, consul, network, writes)));
+        feed = new ModelFeed(network);
+        consul.forEach(server -> server.nonVoter = feed::replicate);
         lastConsulLeader = consul.getFirst();
         leader = new ModelLeader(this, "p0");
         write();
@@ -161,6 +171,11 @@ final class Simulation {
                     victim.timeoutNow();
                 }
             }
+            case LOG_DISRUPTED -> feed.disrupt(duration);
+            case UNTRANSLATED_ENTRY -> {
+                replica.untranslated.add(writes.begin().id() + 1);
+                lastConsulLeader.write();
+            }
             case NONE, REQUEST_LOST, RESPONSE_LOST, REQUEST_DELAYED -> {}
         }
     }
@@ -181,6 +196,8 @@ final class Simulation {
 
     void restore(long snapshotIndex, BigInteger snapshot) {
         state = snapshot;
+        replica.index = 0;
+        replica.copies++;
         index = Math.max(index, snapshotIndex) + 1;
     }
 

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param pauseMs the last write pause or, in the response to a dry run, the duration of the rehearsed copy
  * @param step the step in progress; empty if there is none
  * @param error why the leader's last attempt failed; empty if it succeeded
+ * @param method how the leader's last takeover or its rehearsal moved the state, {@link #LOG} or {@link #COPY}; empty
+ *     if this leader has run none, or has moved back since
+ * @param methodReason why that method was chosen
+ * @param copyMs the duration of the last full copy outside a pause
  * @param warnings the preflight's warnings in the response to a takeover, or else the standbys that do not relay
  */
 @GoStruct("MigrationStatus")
@@ -22,13 +26,22 @@ public record MigrationStatus(
         List<ConsulServerStatus> consulServers,
         String step,
         String error,
+        String method,
+        String methodReason,
+        long copyMs,
         @OmitEmpty @Nullable List<String> warnings) {
+    /** The state is copied before the pause, and kept current by replaying Consul's log. */
+    public static final String LOG = "log";
+
+    /** The whole state is copied during the pause. */
+    public static final String COPY = "copy";
+
     /** Starts the message of every error that HTTP reports as a conflict. */
     public static final String CONFLICT = "Cannot migrate: ";
 
     public MigrationStatus(
             String phase, long pauseMs, List<ConsulServerStatus> consulServers, String step, String error) {
-        this(phase, pauseMs, consulServers, step, error, null);
+        this(phase, pauseMs, consulServers, step, error, "", "", 0, null);
     }
 
     public MigrationStatus withWarnings(List<String> found) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param gcPauseMillis its longest recent GC pause
  * @param electionTimeoutMillis 0 if it has no election timeout, or its release does not report GC pauses
  * @param backup null while the server starts, or if its release does not share schedules
+ * @param appliedIndex the last Raft entry that it has applied; 0 if its release does not report that
  */
 @GoStruct("ServerStatus")
 public record ServerStatus(
@@ -29,4 +30,5 @@ public record ServerStatus(
         long diskTotal,
         long gcPauseMillis,
         long electionTimeoutMillis,
-        @Nullable BackupReadiness backup) {}
+        @Nullable BackupReadiness backup,
+        long appliedIndex) {}

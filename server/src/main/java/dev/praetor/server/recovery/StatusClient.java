@@ -83,7 +83,8 @@ final class StatusClient {
                 disk.total(),
                 gcPauseMillis.getAsLong(),
                 context.consensus().electionTimeout().toMillis(),
-                backups.readiness());
+                backups.readiness(),
+                context.consensus().stats().appliedIndex());
     }
 
     RaftPosition position() {

@@ -39,6 +39,7 @@ class GcPauseCheckTest {
                 100,
                 pauseMillis,
                 timeoutMillis,
-                null);
+                null,
+                0);
     }
 }

@@ -35,7 +35,7 @@ class ServerChecksTest {
 
     private void report(String version, long wallMillis, long roundTripMillis, long freePercent) {
         survey.reports.add(new StatusSurvey.Report(
-                new ServerStatus("b", "b", false, POSITION, version, wallMillis, freePercent, 100, 0, 0, null),
+                new ServerStatus("b", "b", false, POSITION, version, wallMillis, freePercent, 100, 0, 0, null, 0),
                 0,
                 roundTripMillis));
     }
@@ -85,7 +85,7 @@ class ServerChecksTest {
 
     private void reportBackup(String node, boolean readReplica, BackupReadiness backup) {
         survey.reports.add(new StatusSurvey.Report(
-                new ServerStatus(node, node, readReplica, POSITION, "1.0", 0, 50, 100, 0, 0, backup), 0, 0));
+                new ServerStatus(node, node, readReplica, POSITION, "1.0", 0, 50, 100, 0, 0, backup, 0), 0, 0));
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ public final class ServerNetwork implements AutoCloseable {
     private final ServerLinks links;
     private final @Nullable GatewayFederation federation;
     private volatile @Nullable ServerPort port;
+    private volatile UnaryOperator<ChannelTakeover> raftPort = UnaryOperator.identity();
 
     /**
      * Creates the components without binding or dialing.
@@ -99,6 +101,11 @@ public final class ServerNetwork implements AutoCloseable {
         return links;
     }
 
+    /** Wraps the handler of Raft connections. Call it before {@link #open}. */
+    public void wrapRaftPort(UnaryOperator<ChannelTakeover> wrapper) {
+        raftPort = wrapper;
+    }
+
     /**
      * Opens the port.
      *
@@ -111,7 +118,7 @@ public final class ServerNetwork implements AutoCloseable {
         PortServices services = new PortServices(handler).snapshots(snapshots).takeover(PortProtocol.GRPC, grpc);
         NetworkTransport transport = raft;
         if (transport != null) {
-            services.takeover(PortProtocol.RAFT, (channel, origin) -> transport.accept(channel));
+            services.takeover(PortProtocol.RAFT, raftPort.apply((channel, _) -> transport.accept(channel)));
         }
         if (federation != null) {
             federation.serve(services);

@@ -14,6 +14,7 @@ import dev.praetor.model.migration.ConsulServerStatus;
 import dev.praetor.model.migration.MigrationOptions;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.model.migration.MigrationStatusBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -43,7 +44,7 @@ public final class MigrateCommand implements Command {
     private final Setting<Duration> maxPause = flags.duration(
             "max-pause",
             Duration.ofMillis(MigrationRequest.DEFAULT_MAX_PAUSE_MS),
-            "Cancels the migration if the copy pauses writes for longer than this.");
+            "Cancels the migration if it pauses writes for longer than this.");
     private final Setting<Boolean> dryRun = flags.bool("dry-run", "Stops after the rehearsal, without pausing writes.");
     private final Setting<Boolean> force = flags.bool(
             "force", "Continues even if the rehearsal needs over two thirds of -max-pause. Skips no other check.");
@@ -74,7 +75,8 @@ public final class MigrateCommand implements Command {
         } catch (ClientException e) {
             return terminal.fail(e.getMessage());
         }
-        terminal.out().println(format.isJson() ? StatusText.json(after) : summary(before, after));
+        terminal.out()
+                .println(format.isJson() ? StatusText.json(after) : method(before, after) + summary(before, after));
         if (!format.isJson()) {
             Lists.orEmpty(after.warnings()).forEach(warning -> terminal.out().println("Warning: " + warning + "."));
         }
@@ -101,7 +103,7 @@ public final class MigrateCommand implements Command {
     /** The servers carry on after a disconnect, a timeout or a leader change. */
     private MigrationStatus findOutcome(String error, MigrationProgress progress) throws ClientException {
         if (dryRun.get()) {
-            throw new ClientException("Error rehearsing the migration: " + error);
+            return findRehearsal(error, progress);
         }
         MigrationStatus status = progress.awaitOutcome();
         if (status == null) {
@@ -112,6 +114,21 @@ public final class MigrateCommand implements Command {
             throw new ClientException("The migration did not finish: " + error + "\n" + StatusText.pretty(status));
         }
         return status;
+    }
+
+    /** Rehearsing with a large state outlasts the request. Only the leader that ran it knows the result. */
+    private static MigrationStatus findRehearsal(String error, MigrationProgress progress) throws ClientException {
+        MigrationStatus status = progress.isRunning() ? progress.awaitOutcome() : null;
+        if (status == null || status.copyMs() == 0 || !status.error().isEmpty()) {
+            throw new ClientException("Error rehearsing the migration: "
+                    + (status == null || status.error().isEmpty() ? error : status.error()));
+        }
+        return MigrationStatusBuilder.from(status).pauseMs(status.copyMs()).build();
+    }
+
+    private String method(MigrationStatus before, MigrationStatus after) {
+        String method = StatusText.method(after);
+        return method.isEmpty() || before.phase().equals(direction.phase) ? "" : "Method: " + method + ".\n";
     }
 
     private String summary(MigrationStatus before, MigrationStatus after) {
@@ -141,8 +158,10 @@ public final class MigrateCommand implements Command {
                 Usage: praetor migrate run [options]
 
                   Takes over from Consul's servers. Run it against a server that was started
-                  with migration { from_consul = true }. It rehearses, pauses writes, copies the
-                  state and makes Praetor the leader. If the copy fails, Consul stays in charge.
+                  with migration { from_consul = true }. It copies the state, follows Consul's
+                  log, pauses writes briefly and makes Praetor the leader. If the log cannot be
+                  replayed, it copies the state during the pause. If it fails, Consul stays in
+                  charge.
                 """;
             case BACK -> """
                 Usage: praetor migrate back [options]

@@ -38,6 +38,15 @@ final class MigrationProgress implements AutoCloseable {
         }
     }
 
+    /** Returns whether the leader reports a step in progress. */
+    boolean isRunning() {
+        try {
+            return !client.status().step().isEmpty();
+        } catch (ClientException e) {
+            return false;
+        }
+    }
+
     /** Waits until one side is in charge and no step is running. Returns null if the status stays unavailable. */
     @Nullable
     MigrationStatus awaitOutcome() {

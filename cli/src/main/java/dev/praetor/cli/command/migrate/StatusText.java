@@ -21,6 +21,9 @@ final class StatusText {
         if (!status.step().isEmpty()) {
             summary.row("Step:", step(status.step()));
         }
+        if (!method(status).isEmpty()) {
+            summary.row("Method:", method(status));
+        }
         if (status.pauseMs() > 0) {
             summary.row("Last pause:", pause(status));
         }
@@ -37,14 +40,27 @@ final class StatusText {
         return status.pauseMs() + " ms";
     }
 
+    /** Describes how the takeover moves the state, or returns an empty string if that is unknown. */
+    static String method(MigrationStatus status) {
+        return switch (status.method()) {
+            case MigrationStatus.LOG -> "log replay, because " + status.methodReason();
+            case MigrationStatus.COPY -> "full copy during the pause, because " + status.methodReason();
+            default -> "";
+        };
+    }
+
     static String step(String step) {
         return switch (step) {
             case "check" -> "Checking Consul's servers";
+            case "follow" -> "Waiting for Consul's log";
             case "rehearse" -> "Rehearsing the copy";
+            case "prove" -> "Comparing the replayed state with Consul's";
+            case "catch-up" -> "Catching up with Consul's log";
             case "hold" -> "Pausing writes";
             case "fence" -> "Fencing Consul's servers";
             case "cut" -> "Finding Consul's last write";
             case "copy" -> "Copying the state";
+            case "tail" -> "Replaying Consul's last writes";
             case "seal" -> "Sealing Consul's logs";
             case "activate" -> "Resuming writes";
             case "unseal" -> "Restoring Consul's voters";

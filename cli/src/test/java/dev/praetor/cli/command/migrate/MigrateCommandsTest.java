@@ -54,6 +54,24 @@ final class MigrateCommandsTest {
     }
 
     @Test
+    void aDryRunThatOutlastsItsRequestReportsTheMethod() {
+        agent.respond(STATUS, "{\"Phase\": \"standby\", \"Step\": \"prove\"}")
+                .respond(RUN, 500, "i/o deadline reached");
+        Run run = Run.start(agent.address(), "migrate", "run", "-dry-run");
+        await().until(() -> agent.requests().size() > 3);
+
+        agent.respond(STATUS, """
+            {"Phase": "standby", "Method": "copy", "MethodReason": "the states differ", "CopyMs": 90000}
+            """);
+
+        await().until(run::hasExited);
+        assertThat(run.out()).isEqualTo("""
+            Method: full copy during the pause, because the states differ.
+            The rehearsal copied the state in 90000 ms. Writes were not paused.
+            """);
+    }
+
+    @Test
     void aRepeatedCommandClaimsNoPause() {
         agent.respond("PUT /v1/praetor/migration/back", status("standby"));
 
