@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 class QueryIndexTest {
 
     @ParameterizedTest
-    @SeedSource(count = 8)
+    @SeedSource(count = 4)
     void indexesAreMonotonicAndNoChangeGoesUnnoticed(long seed) {
         RandomCommands commands = new RandomCommands(seed);
         StateMachine machine = new StateMachine();

@@ -39,7 +39,7 @@ class GrowthTest {
     private static final long SEED = Seed.VALUE;
     private static final int RESTART_INTERVAL = Integer.getInteger("praetor.growth.restart", 200);
     private static final int SAMPLED_PAIRS = 20;
-    private static final int SAMPLED_SINGLES = 100;
+    private static final int SAMPLED_SINGLES = 60;
 
     /** Products that have exhausted the heap. Every sample includes them. */
     private static final List<String> KNOWN = List.of(

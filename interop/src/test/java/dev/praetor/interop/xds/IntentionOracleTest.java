@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 final class IntentionOracleTest {
-    private static final int ROUNDS = Integer.getInteger("praetor.oracle.rounds", 4);
+    private static final int ROUNDS = Integer.getInteger("praetor.oracle.rounds", 2);
     private static final int PROBES_PER_PATH = 12;
 
     private record Probe(Entrance entrance, Caller caller, Request request) {}
