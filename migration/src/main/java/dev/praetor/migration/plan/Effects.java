@@ -25,6 +25,9 @@ public interface Effects {
         long size();
 
         InputStream open() throws IOException;
+
+        /** Names the routes and permissions that Consul's release would lose, or returns an empty string. */
+        String losses();
     }
 
     /** Runs the preflight checks, and returns Consul's voters without log positions. */

@@ -145,11 +145,20 @@ final class Handback {
                 scope,
                 term,
                 lastLog,
-                transfer -> callMajority(servers, transfer.timeout(), transfer::install, installs -> {
-                    installs.servers().forEach(server -> context.heartbeats().start(server, term));
-                    continueWith(term, transfer.index(), installs, next);
-                }),
+                transfer -> install(term, transfer, next),
                 reason -> abort(term, reason));
+    }
+
+    private void install(long term, SnapshotTransfer transfer, Runnable next) {
+        String losses = transfer.state().losses();
+        if (!losses.isEmpty()) {
+            abort(term, losses + "; remove these, or upgrade Consul's servers");
+            return;
+        }
+        callMajority(servers, transfer.timeout(), transfer::install, installs -> {
+            installs.servers().forEach(server -> context.heartbeats().start(server, term));
+            continueWith(term, transfer.index(), installs, next);
+        });
     }
 
     private void continueWith(long term, long index, Responses<RaftResponse> responses, Runnable next) {

@@ -43,8 +43,9 @@ public record LanAgent(String name, Map<String, String> tags, MemberStatus statu
         return version.isEmpty() ? "unknown" : version;
     }
 
+    /** Returns the minor release. */
     Optional<ConsulRelease> release() {
-        return ConsulRelease.parse(tag("build"));
+        return ConsulRelease.parse(tag("build")).map(ConsulRelease::minorRelease);
     }
 
     boolean isEnterprise() {

@@ -13,7 +13,6 @@ import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.snapshot.RestoreProposals;
-import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.migration.MigrationStateModule;
@@ -21,7 +20,6 @@ import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
 import dev.praetor.state.snapshot.UnknownData;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
-import dev.praetor.state.snapshot.archive.ArchiveWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -106,10 +104,9 @@ public final class LocalCluster {
         return StateStreamWriter.index(consensus.snapshot());
     }
 
-    /** Serializes the current state once, to measure it. */
+    /** Prepares the current state for Consul's servers. */
     public Export export() throws IOException {
-        StateSnapshot state = consensus.snapshot();
-        return new Export(state, ArchiveWriter.size(out -> StateStreamWriter.write(state, out)));
+        return Export.of(consensus.snapshot(), context.pools().lan().members());
     }
 
     private void update(long term, MigrationUpdate update) throws IOException {

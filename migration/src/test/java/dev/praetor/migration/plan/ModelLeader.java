@@ -29,7 +29,11 @@ final class ModelLeader implements Effects, LogEffects {
         void run() throws IOException;
     }
 
-    private record Export(long index, BigInteger state) implements State {
+    private record Export(long index, BigInteger state, String losses) implements State {
+        Export(long index, BigInteger state) {
+            this(index, state, "");
+        }
+
         @Override
         public long size() {
             return state.toByteArray().length;
@@ -293,7 +297,7 @@ final class ModelLeader implements Effects, LogEffects {
 
     @Override
     public State export() {
-        return stateWhenDeposed == null ? new Export(world.index, world.state) : stateWhenDeposed;
+        return stateWhenDeposed == null ? new Export(world.index, world.state, world.losses) : stateWhenDeposed;
     }
 
     @Override

@@ -29,6 +29,10 @@ final class Simulation {
     final ModelReplica replica = new ModelReplica(this);
     MigrationRecord record = MigrationRecord.INITIAL;
     BigInteger state = BigInteger.ZERO;
+
+    /** The part of the state that Consul's release lacks. */
+    String losses = "";
+
     long index;
     int installs;
 

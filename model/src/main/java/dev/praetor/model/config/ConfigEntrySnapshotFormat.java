@@ -20,6 +20,11 @@ public final class ConfigEntrySnapshotFormat {
         ConfigEntryRequestCodec.INSTANCE.writeMsgpack(new ConfigEntryRequest("", "", entry, NO_TOKEN), out);
     }
 
+    /** Writes an entry for a reader of unknown release, which may be Consul 1.15. {@link #read} restores all of it. */
+    public static void writePortably(ConfigEntry entry, MsgpackWriter out) {
+        ConfigEntryRequestCodec.PORTABLE.writeMsgpack(new ConfigEntryRequest("", "", entry, NO_TOKEN), out);
+    }
+
     /**
      * Reads an entry, and computes its hash if it has none, as in Consul's snapshots.
      *

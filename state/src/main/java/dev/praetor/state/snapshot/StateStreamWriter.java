@@ -1,8 +1,11 @@
 package dev.praetor.state.snapshot;
 
+import dev.praetor.model.config.ConfigEntrySnapshotFormat;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kept.KeptRecord;
 import dev.praetor.state.kept.KeptTables;
@@ -16,6 +19,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the state of a user snapshot: a header, then records of only the types that Consul knows, in its order
@@ -28,12 +32,14 @@ public final class StateStreamWriter {
 
     private final Schema schema;
     private final StateSnapshot state;
+    private final @Nullable TargetRelease target;
     private final OutputStream out;
     private MsgpackWriter frame = new MsgpackWriter(FRAME);
 
-    private StateStreamWriter(Schema schema, StateSnapshot state, OutputStream out) {
+    private StateStreamWriter(Schema schema, StateSnapshot state, @Nullable TargetRelease target, OutputStream out) {
         this.schema = schema;
         this.state = state;
+        this.target = target;
         this.out = out;
     }
 
@@ -44,12 +50,22 @@ public final class StateStreamWriter {
 
     /** Writes a state that has the given schema. */
     public static void write(Schema schema, StateSnapshot state, OutputStream out) throws IOException {
-        StateStreamWriter writer = new StateStreamWriter(schema, state, out);
-        writer.writeHeader();
+        new StateStreamWriter(schema, state, null, out).writeAll();
+    }
+
+    /** Writes the part of a state that a release of Consul can restore. */
+    public static void write(StateSnapshot state, TargetRelease target, OutputStream out) throws IOException {
+        new StateStreamWriter(StateModules.SCHEMA, state, target, out).writeAll();
+    }
+
+    private void writeAll() throws IOException {
+        writeHeader();
         for (RecordType type : RecordType.values()) {
-            writer.writeRecords(type);
+            if (target == null || target.has(type)) {
+                writeRecords(type);
+            }
         }
-        writer.flush();
+        flush();
     }
 
     /** Returns the index of a snapshot of this state: at least 1, as in Consul. */
@@ -75,10 +91,29 @@ public final class StateStreamWriter {
             default -> {
                 writeKeptRecords(type);
                 RecordFormat format = schema.format(type);
-                if (format != null) {
+                if (format != null && type == RecordType.CONFIG_ENTRY) {
+                    writeConfigEntries();
+                } else if (format != null) {
                     writeRows(format);
                 }
             }
+        }
+    }
+
+    private void writeConfigEntries() throws IOException {
+        Cursor<ConfigEntry> cursor = state.table(ConfigTables.ENTRIES).rows().prefix(new byte[0]);
+        while (cursor.next()) {
+            ConfigEntry entry = target == null ? cursor.value() : target.adapt(cursor.value());
+            if (entry == null) {
+                continue;
+            }
+            frame.rawByte(RecordType.CONFIG_ENTRY.number());
+            if (target == null) {
+                ConfigEntrySnapshotFormat.writePortably(entry, frame);
+            } else {
+                ConfigEntrySnapshotFormat.write(entry, frame);
+            }
+            flushIfFull();
         }
     }
 

@@ -32,7 +32,7 @@ public final class UnknownData {
 
     private enum Policy {
         REJECT_ALL,
-        REJECT_RECORDS_AND_ENTRY_FIELDS,
+        REJECT_IMPORTANT,
         SKIP
     }
 
@@ -51,13 +51,13 @@ public final class UnknownData {
     }
 
     /**
-     * For a restore. It always drops unknown fields outside config entries, as Consul does, because snapshots of old
-     * releases have some.
+     * For a restore. It drops unknown fields outside config entries, as Consul does, because snapshots of old releases
+     * have some. The rules of legacy tokens are an exception.
      *
      * @param skip whether to drop all other unknown data too, instead of rejecting it
      */
     public static UnknownData forRestore(boolean skip) {
-        return new UnknownData(skip ? Policy.SKIP : Policy.REJECT_RECORDS_AND_ENTRY_FIELDS);
+        return new UnknownData(skip ? Policy.SKIP : Policy.REJECT_IMPORTANT);
     }
 
     /**
@@ -97,12 +97,17 @@ public final class UnknownData {
             if (type == RecordType.CONFIG_ENTRY) {
                 return inspectEntry(record);
             }
-            RecordFields.findUnknown(
-                    type, record, path -> countField(path, type.displayName(), policy == Policy.REJECT_ALL));
+            RecordFields.findUnknown(type, record, path -> countField(path, type.displayName(), rejects(type, path)));
         } catch (MsgpackException malformed) {
             return true;
         }
         return true;
+    }
+
+    /** A legacy token of Consul 1.10 or older holds its own rules, which may deny what the default policy allows. */
+    private boolean rejects(RecordType type, String path) {
+        boolean legacyRules = type == RecordType.ACL_TOKEN && path.equals("Rules");
+        return policy == Policy.REJECT_ALL || (legacyRules && policy != Policy.SKIP);
     }
 
     private boolean inspectEntry(byte[] record) {

@@ -56,9 +56,13 @@ final class UnknownDataTest {
         return UnknownData.describe(unknown.skipped());
     }
 
+    /**
+     * An inherited snapshot was saved by that release after it had restored the newest full snapshot that it could, and
+     * had been given an API gateway. The build after 1.22.0 also got a peering and a service with named ports.
+     */
     @ParameterizedTest
-    @ValueSource(strings = {"full-1.21.4", "full-1.10.11"})
-    void knowsEverythingThatOlderReleasesWrite(String name) throws IOException {
+    @ValueSource(strings = {"full-1.10.11", "inherited-1.15.4", "full-1.21.4", "inherited-1.23.0-dev"})
+    void knowsEverythingThatConsulWrites(String name) throws IOException {
         byte[] state = Variants.stateOf(Variants.vector(name + ".snap"));
 
         assertThat(UnknownData.rejectAll()
@@ -157,6 +161,15 @@ final class UnknownDataTest {
         assertThat(skipped(gates, kind, KEY, field, gates)).isEqualTo(names);
         assertThat(filter(UnknownData.forRestore(true), gates, kind, KEY, field, gates))
                 .isEqualTo(Variants.join(HEADER, KEY, field));
+    }
+
+    @Test
+    void aRestoreRejectsTheRulesOfALegacyTokenUnlessItSkipsThem() throws IOException {
+        byte[] token = record(17, Map.of("Type", "client", "Rules", "key \"secret/\" { policy = \"deny\" }"));
+
+        assertThatThrownBy(() -> filter(UnknownData.forRestore(false), token))
+                .hasMessageContaining("field Rules of ACLToken (1)");
+        assertThat(skipped(token)).isEqualTo("field Rules of ACLToken (1)");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.praetor.model.config.gateway;
 
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.migration.ConsulRelease;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -25,8 +26,23 @@ public record BoundAPIGatewayConfigEntry(
 
     public static final String KIND = "bound-api-gateway";
 
+    /** The oldest release that is known to decode {@code Services}. */
+    public static final ConsulRelease SERVICES_SINCE = new ConsulRelease(1, 21);
+
     public BoundAPIGatewayConfigEntry {
         kind = KIND;
+    }
+
+    /**
+     * Returns a copy that every release of Consul can decode. Consul 1.15 lacks {@code Services}, and fails when it
+     * skips a map whose keys are structs. The gateway controller of later releases fills the field again.
+     */
+    public BoundAPIGatewayConfigEntry withoutServices() {
+        return withServices(BoundServicesCodec.ZERO);
+    }
+
+    public BoundAPIGatewayConfigEntry withServices(BoundServices others) {
+        return new BoundAPIGatewayConfigEntry(kind, name, listeners, others, meta, hash, raftIndex);
     }
 
     @Override

@@ -43,9 +43,10 @@ public final class ConfigModule implements ServerModule {
                                 context.settings().connect().domain(),
                                 context.settings().connect().allowsByDefault(acl))));
         registry.method(ConfigMethods.DELETE, () -> requirePrimary(context), new ConfigEntryDelete(proposals));
-        registry.method(ConfigMethods.GET, new ConfigEntryGet(watches, status));
-        registry.method(ConfigMethods.LIST, new ConfigEntryList(watches, status));
-        registry.method(ConfigMethods.LIST_ALL, new ConfigEntryListAll(watches));
+        OlderAgents older = OlderAgents.in(context.pools());
+        registry.method(ConfigMethods.GET, older.adapt(new ConfigEntryGet(watches, status)));
+        registry.method(ConfigMethods.LIST, older.adapt(new ConfigEntryList(watches, status)));
+        registry.method(ConfigMethods.LIST_ALL, older.adapt(new ConfigEntryListAll(watches)));
         registry.method(ConfigMethods.RESOLVE_SERVICE_CONFIG, new ConfigEntryResolveServiceConfig(watches, proposals));
         registry.method(DiscoveryChainMethods.GET, context.meshCa()::requireEnabled, new DiscoveryChainGet(context));
         if (context.isPrimaryDatacenter()) {
