@@ -35,6 +35,11 @@ import dev.praetor.model.session.Session;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.wire.Codecs;
+import dev.praetor.model.operator.SystemMetadataEntry;
+import dev.praetor.model.operator.SystemMetadataRequest;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.acl.rule.Access;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
@@ -213,6 +218,22 @@ final class RelayTest {
         assertThat(future(Objects.requireNonNull(tokens.resolveAsync("unknown")))
                         .exceptionNow())
                 .hasMessage("ACL not found");
+    }
+
+    @Test
+    void acceptsTheSecretOfConsulsServersAfterTheTakeover() throws IOException {
+        var entry = new SystemMetadataEntry(ConsulServerToken.KEY, "secret", new RaftIndex(0, 0));
+        var upsert = new SystemMetadataRequest("dc1", SystemMetadataRequest.UPSERT, entry, new WriteRequest(""));
+        Consensus consul = clusters.node(CONSUL).consensus();
+        var _ = consul.apply(new Command(MessageType.SYSTEM_METADATA, upsert), consul.leadership().term());
+        copy();
+        enter(ACTIVE);
+        TokenResolver tokens = clusters.node(1).tokenResolver();
+        assertThat(tokens.of("secret").allows(Resource.ACL, Access.WRITE, "")).isTrue();
+        assertThatThrownBy(() -> tokens.of("secre")).hasMessageContaining("ACL not found");
+        assertThatThrownBy(() -> clusters.node(CONSUL).tokenResolver().of("secret"))
+                .as("a server without the setting")
+                .hasMessageContaining("ACL not found");
     }
 
     @Test
