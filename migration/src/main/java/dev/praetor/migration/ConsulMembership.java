@@ -9,6 +9,7 @@ import dev.praetor.migration.preflight.Preflight;
 import dev.praetor.migration.preflight.RpcPreflight;
 import dev.praetor.migration.settings.SettingsPreflight;
 import dev.praetor.migration.settings.SettingsSources;
+import dev.praetor.migration.standby.ConsulFeatures;
 import dev.praetor.migration.standby.ConsulServers;
 import dev.praetor.migration.standby.Replies;
 import dev.praetor.model.doctor.Finding;
@@ -87,6 +88,7 @@ final class ConsulMembership {
             }
         }
         checkSettingsAndCatalog(servers, token);
+        ConsulFeatures.use(context.features());
         return servers.stream()
                 .map(server -> new ConsulServerLog(server.id(), server.name(), server.raftAddress(), 0, 0))
                 .toList();

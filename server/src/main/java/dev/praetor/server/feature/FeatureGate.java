@@ -169,6 +169,11 @@ public final class FeatureGate extends ForwardingConsensus {
         return !feature.isGated() || UsedFeatures.contains(raft.snapshot(), feature);
     }
 
+    /** Records a feature's first use ahead of its first command, which then needs no response from every server. */
+    public Reply<Void> use(Feature feature) {
+        return isOpen(feature) ? Reply.done() : open(feature, Consensus.ANY_TERM);
+    }
+
     /**
      * Records the first use of a feature if every server confirms that it supports it.
      *

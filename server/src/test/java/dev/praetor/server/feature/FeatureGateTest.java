@@ -121,6 +121,16 @@ class FeatureGateTest {
     }
 
     @Test
+    void featureThatWasUsedAheadNeedsNoResponseLater() {
+        var used = outcome(gates.get("a").use(Widgets.FEATURE));
+        deliverAll();
+        assertThat(used).singleElement().isInstanceOf(Outcome.Success.class);
+
+        reported.remove("c");
+        assertThat(error(write("1"))).isEmpty();
+    }
+
+    @Test
     void firstUseIsRecordedOnceAndBeforeTheCommands() {
         long before = leader.stats().lastLogIndex();
         var writes = List.of(write("1"), write("2"), write("3"));
