@@ -131,18 +131,23 @@ final class Applications implements AutoCloseable {
             {"Name": "%s", "Port": %d, "Connect": {"SidecarService": {"Port": %d, "Proxy": {"Upstreams": [%s]},
              "Check": {"TTL": "1h", "Status": "passing"}}}}
             """.formatted(service, port, ports.getFirst(), upstream));
+        startEnvoy(agent, service, ports.getLast(), "-sidecar-for=" + service);
+    }
+
+    /** Starts Envoy for a proxy that is registered on the agent, and that the flags select. */
+    void startEnvoy(Machine agent, String name, int adminPort, String... flags) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                "connect",
+                "envoy",
+                "-bootstrap",
+                "-grpc-addr=" + agent.address("grpc"),
+                "-admin-bind=127.0.0.1:" + adminPort));
+        command.addAll(List.of(flags));
         Path bootstrap = Files.writeString(
-                directory.resolve(service + ".json"),
-                agent.run(
-                                "connect",
-                                "envoy",
-                                "-bootstrap",
-                                "-sidecar-for=" + service,
-                                "-grpc-addr=" + agent.address("grpc"),
-                                "-admin-bind=127.0.0.1:" + ports.getLast())
-                        .assertSuccess());
+                directory.resolve(name + ".json"),
+                agent.run(command.toArray(String[]::new)).assertSuccess());
         start(
-                "envoy-" + service,
+                "envoy-" + name,
                 List.of(EnvoyBinary.path(), "-c", bootstrap.toString(), "--disable-hot-restart", "--concurrency", "1"));
     }
 

@@ -16,10 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes new keys through every server of both clusters. If both accepted writes at once, the cluster that remains would
- * lack some of the keys.
+ * Writes new keys and service instances through every server of both clusters, with plain writes, check-and-set,
+ * transactions and registrations. If both clusters accepted writes at once, the one that remains would lack some.
  */
 final class KeyWriters implements AutoCloseable {
+    /** Starts the name of everything that is written. Nothing changes after it is written. */
+    static final String PREFIX = "written";
+
     private final ScheduledExecutorService threads;
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final Map<Machine, Long> lastAcknowledged = new ConcurrentHashMap<>();
@@ -28,11 +31,11 @@ final class KeyWriters implements AutoCloseable {
     KeyWriters(List<Machine> servers) {
         threads = Executors.newScheduledThreadPool(servers.size());
         for (Machine server : servers) {
-            var _ = threads.scheduleWithFixedDelay(() -> write(server), 0, 50, TimeUnit.MILLISECONDS);
+            var _ = threads.scheduleWithFixedDelay(() -> write(server), 0, 200, TimeUnit.MILLISECONDS);
         }
     }
 
-    /** Waits for a new write through each server, and checks that each returns every acknowledged key. */
+    /** Waits for a new write through each server, and checks that each returns every acknowledged write. */
     void verify(List<Machine> servers) {
         long first = sequence.get();
         for (Machine server : servers) {
@@ -41,22 +44,49 @@ final class KeyWriters implements AutoCloseable {
                     .isGreaterThan(first));
             Set<String> missing = new HashSet<>(acknowledged);
             // Only a failed request is repeated.
-            eventually(
-                    () -> List.of(server.get("/v1/kv/written/?keys&consistent").split("\"", -1))
-                            .forEach(missing::remove));
+            eventually(() -> missing.removeAll(read(server, "consistent")));
             assertThat(missing)
-                    .as("acknowledged keys that %s lacks", server.name())
+                    .as("acknowledged writes that %s lacks", server.name())
                     .isEmpty();
         }
     }
 
+    /** Waits until a server's own state has every write that is acknowledged now. */
+    void verifyOwnState(Machine server) {
+        Set<String> missing = new HashSet<>(acknowledged);
+        eventually(() -> {
+            missing.removeAll(read(server, "stale"));
+            assertThat(missing).as("writes that %s lacks", server.name()).isEmpty();
+        });
+    }
+
+    /** Returns the strings in the responses, which include the keys and instance IDs. */
+    private static Set<String> read(Machine server, String consistency) {
+        String json = server.get("/v1/kv/" + PREFIX + "?keys&" + consistency)
+                + server.get("/v1/catalog/node-services/" + PREFIX + "?" + consistency);
+        return new HashSet<>(List.of(json.split("\"", -1)));
+    }
+
     private void write(Machine server) {
         long number = sequence.incrementAndGet();
-        String key = "written/" + number;
+        String name = PREFIX + "-" + number;
+        List<String> names = List.of(name);
         try {
-            HttpResponse<String> response = server.send("PUT", "/v1/kv/" + key, "");
+            HttpResponse<String> response;
+            if (number % 16 == 0) {
+                response = server.send("PUT", "/v1/catalog/register", """
+                    {"Node": "%1$s", "Address": "127.0.0.9", "Service": {"Service": "%1$s", "ID": "%2$s"}}
+                    """.formatted(PREFIX, name));
+            } else if (number % 3 == 0) {
+                names = List.of(name, name + "-twin");
+                response = server.send("PUT", "/v1/txn", """
+                    [{"KV": {"Verb": "cas", "Key": "%1$s", "Index": 0}}, {"KV": {"Verb": "set", "Key": "%1$s-twin"}}]
+                    """.formatted(name));
+            } else {
+                response = server.send("PUT", "/v1/kv/" + name + (number % 3 == 1 ? "?cas=0" : ""), "");
+            }
             if (response.statusCode() == 200) {
-                acknowledged.add(key);
+                acknowledged.addAll(names);
                 lastAcknowledged.put(server, number);
             }
         } catch (CompletionException ignored) {

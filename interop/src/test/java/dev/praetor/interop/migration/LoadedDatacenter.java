@@ -4,9 +4,11 @@ import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static dev.praetor.interop.migration.MigratingDatacenter.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -33,6 +35,27 @@ final class LoadedDatacenter implements AutoCloseable {
         }
         all = Stream.concat(consul.stream(), praetor.stream()).toList();
         writers = new KeyWriters(all);
+    }
+
+    Machine startClient(String config) {
+        return datacenter.startClientWith(config);
+    }
+
+    /** Makes Consul's servers leave, and prepares them to join Praetor's when they start again. */
+    void retireConsul() {
+        consul.stream()
+                .map(server -> CompletableFuture.runAsync(server::leave, Thread::startVirtualThread))
+                .toList()
+                .forEach(CompletableFuture::join);
+        consul.forEach(server -> server.configure(MigratingDatacenter.join(praetor)));
+    }
+
+    /** Kills Consul's servers while they are in charge, and checks that each recovers every write from its own disk. */
+    void restartConsul() {
+        consul.forEach(Machine::kill);
+        consul.forEach(Machine::start);
+        verify();
+        consul.forEach(writers::verifyOwnState);
     }
 
     String status() {
@@ -66,8 +89,15 @@ final class LoadedDatacenter implements AutoCloseable {
                 .filter(server -> !server.isLeader())
                 .findFirst()
                 .orElseThrow();
-        assertThat(Machine.field(follower.put(API + "/" + direction, LONG_PAUSE), "Phase"))
-                .isEqualTo(direction.equals("run") ? "active" : "standby");
+        // The operation outlasts a request that times out, and the next request joins it.
+        HttpResponse<String> response = Awaitility.await()
+                .atMost(Duration.ofMinutes(5))
+                .pollDelay(Duration.ZERO)
+                .until(
+                        () -> follower.send("PUT", API + "/" + direction, LONG_PAUSE),
+                        each -> !each.body().contains("i/o deadline reached"));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(Machine.field(response.body(), "Phase")).isEqualTo(direction.equals("run") ? "active" : "standby");
         verify();
     }
 

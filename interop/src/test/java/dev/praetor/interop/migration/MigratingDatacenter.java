@@ -75,6 +75,7 @@ final class MigratingDatacenter implements AutoCloseable {
     static void eventually(ThrowingRunnable assertion) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(250))
                 .ignoreExceptions()
                 .untilAsserted(assertion);
@@ -131,15 +132,26 @@ final class MigratingDatacenter implements AutoCloseable {
             servers.add(machine(executable, kind + number)
                     .configure(certificate("server"))
                     .configure(SERVER + "bootstrap_expect = " + count)
+                    .configure(executable.equals(consul) ? logStore(number) : "")
                     .configure(config)
                     .configure(extraConfig));
         }
         servers.forEach(server -> server.configure(join(servers())).start());
     }
 
+    /** Mixes Consul's log stores, which treat the gaps that snapshots leave in a log differently. */
+    private static String logStore(int number) {
+        return number == 1 ? "" : "raft_logstore { backend = \"%s\" }".formatted(number == 2 ? "boltdb" : "wal");
+    }
+
     /** Starts a Consul client agent with a certificate, and waits until it is in the catalog. */
     Machine startClient() {
-        return startClient(certificate("client") + join(servers()));
+        return startClientWith("");
+    }
+
+    /** Like {@link #startClient()}, with more HCL. */
+    Machine startClientWith(String config) {
+        return startClient(certificate("client") + join(servers()) + "\n" + config);
     }
 
     /** Starts a Consul client agent that gets its certificate from one server. */

@@ -3,6 +3,7 @@ package dev.praetor.interop.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Queue;
@@ -15,16 +16,30 @@ import org.awaitility.core.ThrowingRunnable;
 
 /** Repeats assertions in the background, and records every failure. Thread-safe. */
 final class Probes implements AutoCloseable {
-    private static final int ROUNDS_PER_STAGE = 10;
+    /** Starts the name of every object that a probe keeps changing. */
+    static final String BUSY = "busy";
+
+    private static final Duration STAGE = Duration.ofMillis(2500);
 
     private final ScheduledExecutorService threads =
             Executors.newScheduledThreadPool(16, Thread.ofVirtual().factory());
     private final Map<String, Integer> rounds = new ConcurrentHashMap<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final Duration interval;
+
+    Probes() {
+        this(Duration.ofMillis(250));
+    }
+
+    /** @param interval the delay between the rounds of a probe */
+    Probes(Duration interval) {
+        this.interval = interval;
+    }
 
     void add(String name, ThrowingRunnable assertion) {
         rounds.put(name, 0);
-        var _ = threads.scheduleWithFixedDelay(() -> run(name, assertion), 0, 250, TimeUnit.MILLISECONDS);
+        var _ = threads.scheduleWithFixedDelay(
+                () -> run(name, assertion), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void run(String name, ThrowingRunnable assertion) {
@@ -39,8 +54,8 @@ final class Probes implements AutoCloseable {
     /** Waits for more rounds of every probe, and checks that none has ever failed. */
     void verify(String stage) {
         Map.copyOf(rounds)
-                .forEach((name, before) -> await().until(
-                                () -> !failures.isEmpty() || rounds.getOrDefault(name, 0) > before + ROUNDS_PER_STAGE));
+                .forEach((name, before) -> await().until(() ->
+                        !failures.isEmpty() || rounds.getOrDefault(name, 0) > before + STAGE.dividedBy(interval)));
         assertThat(failures).as("failures up to the stage \"%s\"", stage).isEmpty();
     }
 

@@ -8,36 +8,82 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Moves a datacenter of real Consul servers to Praetor and back, under writes. */
+/** Moves a datacenter of three real Consul servers, with ACLs and TLS, to three Praetor servers and back. */
 @Tag("consul")
 final class RoundTripTest {
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
     @Test
-    void keepsEveryWriteAndLockWithTheWalStore() {
-        roundTripsAndRestart("wal");
+    void keepsEverythingUnderTrafficOfEveryKind() throws Exception {
+        try (MigratingDatacenter other =
+                        new MigratingDatacenter(directory, "dc2", "performance { raft_multiplier = 1 }");
+                LoadedDatacenter datacenter = new LoadedDatacenter(directory, "");
+                Applications applications = new Applications(directory);
+                Machine client = datacenter.startClient("limits { http_max_conns_per_client = 2000 }");
+                HealthStreams streams = new HealthStreams(client, 1000);
+                Probes probes = new Probes(Duration.ofMillis(700));
+                MeshGateway gateway = new MeshGateway(client, applications, probes)) {
+            ReadableState state = new ReadableState(client, SampleData.write(client));
+            BusyPeering peering = new BusyPeering(client, other.startConsul(1).getFirst(), probes);
+            Contenders contenders = new Contenders(client, datacenter.praetor.getFirst(), probes);
+            for (Machine agent : List.of(client, datacenter.praetor.getFirst())) {
+                ThrowingRunnable lookUp =
+                        () -> assertThat(agent.resolve("web.service.consul")).containsExactly("127.0.0.9");
+                eventually(lookUp);
+                probes.add("DNS on " + agent.name(), lookUp);
+            }
+            Consumer<String> verify = stage -> {
+                streams.verify(stage);
+                gateway.verify(stage);
+                peering.verify(stage);
+                contenders.verify(stage);
+                probes.verify(stage);
+            };
+
+            state.assertUnchangedBy(() -> {
+                datacenter.move("run");
+                peering.verify("active");
+            });
+            verify.accept("active");
+
+            // From here on, the client agent's streams are certain to use Praetor's servers.
+            datacenter.retireConsul();
+            verify.accept("retired");
+
+            datacenter.consul.forEach(Machine::start);
+            datacenter.awaitReady();
+            state.assertUnchangedBy(() -> {
+                datacenter.move("back");
+                peering.verify("back");
+            });
+            verify.accept("back");
+        }
     }
 
     @Test
-    void keepsEveryWriteAndLockWithBoltDb() {
-        roundTripsAndRestart("boltdb");
-    }
-
-    private void roundTripsAndRestart(String backend) {
-        try (LoadedDatacenter datacenter =
-                new LoadedDatacenter(directory, "raft_logstore { backend = \"" + backend + "\" }")) {
+    void keepsEveryWriteThroughRefusalsRestartsAndRepeatedTrips() {
+        try (LoadedDatacenter datacenter = new LoadedDatacenter(directory, "")) {
             Machine server = datacenter.praetor.getFirst();
-            String session = Machine.field(server.put("/v1/session/create", "{\"TTL\": \"600s\"}"), "ID");
+            String session = Machine.field(server.put("/v1/session/create", "{\"TTL\": \"3600s\"}"), "ID");
             assertThat(server.put("/v1/kv/lock?acquire=" + session, "")).contains("true");
 
-            for (String direction : List.of("run", "back", "run", "back", "run", "back")) {
+            for (String direction : List.of("run", "back")) {
+                staysPutIfThePauseIsTooShort(datacenter, direction);
+                survivesADisconnect(datacenter, direction);
+            }
+            goesBackToAMajorityOfRetiredServers(datacenter);
+            for (String direction : List.of("run", "back")) {
                 datacenter.awaitReady();
                 datacenter.move(direction);
                 assertThat(Machine.field(datacenter.status(), "Method"))
@@ -46,65 +92,53 @@ final class RoundTripTest {
                 assertThat(server.put(API + "/" + direction, ""))
                         .as("a repeated request")
                         .contains(datacenter.phase());
-                server.put("/v1/session/renew/" + session, "");
-                assertThat(server.get("/v1/kv/lock")).contains(session);
             }
+            datacenter.restartConsul();
 
-            datacenter.consul.forEach(Machine::kill);
-            datacenter.consul.forEach(Machine::start);
-            datacenter.verify();
-            assertThat(datacenter.consul).allMatch(Machine::isRunning);
+            server.put("/v1/session/renew/" + session, "");
+            assertThat(server.get("/v1/kv/lock")).contains(session);
         }
     }
 
-    @Test
-    void goesBackToAMajorityOfRetiredServers() {
-        try (LoadedDatacenter datacenter = new LoadedDatacenter(directory, "")) {
-            datacenter.awaitReady();
-            datacenter.move("run");
-            datacenter.consul.forEach(Machine::leave);
-            datacenter.consul.forEach(server -> server.configure(MigratingDatacenter.join(datacenter.praetor)));
-            datacenter.verify();
-
-            Machine leader = leaderOf(datacenter.praetor);
-            leader.put("/v1/kv/missed", "value");
-            Machine first = datacenter.consul.getFirst().start();
-            eventually(() -> assertThat(datacenter.status()).contains("\"Following\":true"));
-            assertThat(first.get("/v1/kv/missed?stale&raw")).isEqualTo("value");
-            assertRejected(leader.send("PUT", API + "/back", LONG_PAUSE), "a majority of Consul's 3 servers");
-
-            datacenter.consul.get(1).start();
-            datacenter.verify();
-            datacenter.move("back");
-
-            datacenter.consul.get(2).start();
-            datacenter.awaitReady();
-            datacenter.verify();
-            datacenter.awaitReady();
-            datacenter.move("run");
-        }
+    private static void staysPutIfThePauseIsTooShort(LoadedDatacenter datacenter, String direction) {
+        datacenter.awaitReady();
+        String phase = datacenter.phase();
+        Machine leader = leaderOf(datacenter.praetor);
+        String path = API + "/" + direction;
+        assertRejected(leader.send("PUT", path, "{\"MaxPause\": \"1ms\"}"), "two thirds of -max-pause");
+        assertRejected(leader.send("PUT", path, "{\"MaxPause\": \"1ms\", \"Force\": true}"), "exceeded -max-pause");
+        datacenter.verify();
+        assertThat(datacenter.phase()).isEqualTo(phase);
     }
 
-    @Test
-    void staysPutIfThePauseIsTooShortAndSurvivesADisconnect() {
-        try (LoadedDatacenter datacenter = new LoadedDatacenter(directory, "")) {
-            for (String direction : List.of("run", "back")) {
-                datacenter.awaitReady();
-                String phase = datacenter.phase();
-                Machine leader = leaderOf(datacenter.praetor);
-                String path = API + "/" + direction;
-                assertRejected(leader.send("PUT", path, "{\"MaxPause\": \"1ms\"}"), "two thirds of -max-pause");
-                assertRejected(
-                        leader.send("PUT", path, "{\"MaxPause\": \"1ms\", \"Force\": true}"), "exceeded -max-pause");
-                datacenter.verify();
-                assertThat(datacenter.phase()).isEqualTo(phase);
+    private static void survivesADisconnect(LoadedDatacenter datacenter, String direction) {
+        datacenter.awaitReady();
+        String phase = datacenter.phase();
+        datacenter.startUntil(direction, "check").cancel(true);
+        datacenter.verify();
+        assertThat(datacenter.phase()).isNotEqualTo(phase);
+    }
 
-                datacenter.awaitReady();
-                datacenter.startUntil(direction, "check").cancel(true);
-                datacenter.verify();
-                assertThat(datacenter.phase()).isNotEqualTo(phase);
-            }
-        }
+    private static void goesBackToAMajorityOfRetiredServers(LoadedDatacenter datacenter) {
+        datacenter.awaitReady();
+        datacenter.move("run");
+        datacenter.retireConsul();
+        datacenter.verify();
+
+        Machine leader = leaderOf(datacenter.praetor);
+        leader.put("/v1/kv/missed", "value");
+        Machine first = datacenter.consul.getFirst().start();
+        eventually(() -> assertThat(datacenter.status()).contains("\"Following\":true"));
+        assertThat(first.get("/v1/kv/missed?stale&raw")).isEqualTo("value");
+        assertRejected(leader.send("PUT", API + "/back", LONG_PAUSE), "a majority of Consul's 3 servers");
+
+        datacenter.consul.get(1).start();
+        datacenter.verify();
+        datacenter.move("back");
+
+        datacenter.consul.get(2).start();
+        datacenter.awaitReady();
+        datacenter.verify();
     }
 
     private static void assertRejected(HttpResponse<String> response, String reason) {

@@ -11,8 +11,13 @@ import java.util.List;
  * and peering.
  */
 public final class ConsulFeatures {
-    private static final List<Feature> ALL =
-            List.of(Feature.MESH, Feature.PEERING, Feature.PORTS, Feature.TOKEN_NAMES, Feature.PROXY_OPTIONS, Feature.SERVICE_LIST);
+    private static final List<Feature> ALL = List.of(
+            Feature.MESH,
+            Feature.PEERING,
+            Feature.PORTS,
+            Feature.TOKEN_NAMES,
+            Feature.PROXY_OPTIONS,
+            Feature.SERVICE_LIST);
 
     private ConsulFeatures() {}
 

@@ -160,7 +160,8 @@ public final class Standby implements Relay {
     public TokenResolver tokens(TokenResolver local, Router router) {
         AclCalls lookups = new AclCalls(router, datacenter, datacenter, tools.blocking());
         return new SwitchedTokens(
-                new ConsulServerToken(local, () -> Objects.requireNonNull(barrier).snapshot()),
+                new ConsulServerToken(
+                        local, () -> Objects.requireNonNull(barrier).snapshot()),
                 new RemoteTokenResolver(
                         tools.acl(), lookups, () -> AclLookup.EMPTY, tools.aclObserver(), tools.clock()),
                 () -> relays() && !isSealing());
