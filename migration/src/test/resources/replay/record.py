@@ -2,10 +2,13 @@
 
 Usage: python3 record.py CONSUL_BINARY OUTPUT_DIRECTORY SEED ROUNDS WRITES_PER_ROUND
 
+The recordings next to this file have 5 rounds of 120 writes. They come from Consul 1.15.4 and 1.21.4 with seed 1, and
+from a build after 1.22.0, which reports 1.23.0-dev, with seed 5, whose last snapshot is omitted.
+
 Writes 0.snap, one more snapshot after each round, and log.gz, which holds the entries as Consul stores them. The server
-has ACLs, the service mesh and the log verifier enabled, and imports the services of a second server. An even seed adds a
-gateway wildcard and service IDs that differ only in letter case, at which a replay may stop. Every token and key in the
-output belongs to this throwaway cluster.
+has ACLs, the service mesh and the log verifier enabled, and imports the services of a second server. An even seed adds
+a gateway wildcard and service IDs that differ only in letter case. A replay may stop at those, and at sessions that
+update the same check, but must never differ. Every token and key in the output belongs to this throwaway cluster.
 """
 
 import base64
@@ -94,7 +97,8 @@ def node(key):
 
 def service():
     name = pick(NAMES)
-    fields = {"ID": pick([name, name, name + "2", name.upper() if unusual else name, "any"]), "Service": name, "Port": 80}
+    ids = [name, name, name + "2", name.upper() if unusual else name, "any"]
+    fields = {"ID": pick(ids), "Service": name, "Port": 80}
     kind = rng.random()
     if kind < 0.3:
         proxy = {"DestinationServiceName": name} | maybe(

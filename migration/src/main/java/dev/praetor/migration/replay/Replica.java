@@ -14,6 +14,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.migration.ReplayStateModule;
 import dev.praetor.state.replay.Replay;
 import dev.praetor.state.snapshot.StateComparison;
+import dev.praetor.state.snapshot.UnknownData;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,7 +112,7 @@ public final class Replica {
 
     static Optional<String> difference(StateSnapshot state, InputStream archive) throws IOException {
         AtomicReference<@Nullable String> difference = new AtomicReference<>();
-        long index = ArchiveReader.read(archive, stream -> difference.set(StateComparison.difference(state, stream)))
+        long index = ArchiveReader.read(archive, stream -> difference.set(StateComparison.difference(state, UnknownData.rejectAll().filter(stream))))
                 .meta()
                 .index();
         if (index == 0 || index != indexOf(state)) {

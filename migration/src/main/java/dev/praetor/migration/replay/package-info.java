@@ -54,7 +54,8 @@
  *   <li>Consul writes each imported node, service and check with a separate command.
  * </ul>
  *
- * Where the outcome is not certain, the batch stops, and the caller needs a newer snapshot.
+ * Where the outcome depends on data that snapshots omit, such as the links of a gateway's wildcard, or is uncertain for
+ * another reason, the batch stops, and the caller needs a newer snapshot.
  *
  * <p>Releases that were never tested may differ in other ways. So a rehearsal replays the log from one snapshot to a
  * second, and {@code StateComparison} requires equal data. This proves the translation only for the commands that the

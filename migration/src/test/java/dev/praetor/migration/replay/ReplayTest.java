@@ -4,30 +4,57 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.HealthCheckDefinitionBuilder;
+import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.catalog.RegisterRequestCodec;
+import dev.praetor.model.catalog.ServiceConnect;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntryCodec;
+import dev.praetor.model.history.Author;
+import dev.praetor.model.history.HistoryRecord;
+import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.ReplayPosition;
 import dev.praetor.model.migration.ReplayRequest;
+import dev.praetor.model.request.DeregisterRequest;
+import dev.praetor.model.request.DeregisterRequestCodec;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.model.request.TombstoneRequestCodec;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.session.Session;
+import dev.praetor.model.session.SessionBuilder;
+import dev.praetor.model.session.SessionRequest;
+import dev.praetor.model.session.SessionRequestCodec;
 import dev.praetor.model.wire.Codec;
+import dev.praetor.model.wire.JsonMode;
+import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.ApplyError;
+import dev.praetor.state.history.Recorder;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.Tombstone;
 import dev.praetor.state.modules.MessageType;
+import dev.praetor.state.session.LockDelays;
+import dev.praetor.state.snapshot.StateComparison;
+import dev.praetor.state.snapshot.StateStreamWriter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -199,6 +226,105 @@ final class ReplayTest {
                         .prefix(new byte[0])
                         .toList())
                 .containsExactly(new Tombstone(Bytes.of("y"), start + 4));
+    }
+
+    @Test
+    void startsLockDelaysButRecordsNoHistory() throws IOException {
+        Session session = session("s").lockDelay(Duration.ofSeconds(15)).build();
+        DirEntry lock = new DirEntryBuilder().key(Bytes.of("x")).session("s").build();
+
+        standby.replay(List.of(
+                register(start + 1, new RegisterRequestBuilder()),
+                apply(start + 2, "create", session),
+                command(start + 3, 2, new KVSRequest("", "lock", lock, new WriteRequest("")), KVSRequestCodec.INSTANCE),
+                apply(start + 4, "destroy", session)));
+
+        assertThat(LockDelays.from(standby.lastChanges())).isEqualTo(Map.of(Bytes.of("x"), Duration.ofSeconds(15)));
+        List<HistoryRecord> history = new ArrayList<>();
+        Recorder.record(standby.lastChanges().commands().getFirst(), 0, Author.CLUSTER, _ -> false, history::add);
+        assertThat(history).isEmpty();
+    }
+
+    @Test
+    void stopsWhereSessionsEndEachOtherThroughACheck() throws IOException {
+        HealthCheck check = check("")
+                .type("session")
+                .definition(new HealthCheckDefinitionBuilder().sessionName("leader").build())
+                .build();
+        standby.replay(List.of(
+                register(start + 1, new RegisterRequestBuilder().check(check)),
+                apply(start + 2, "create", session("a").nodeChecks(List.of("c")).build()),
+                apply(start + 3, "create", session("b").build())));
+
+        assertThatThrownBy(() -> standby.replay(List.of(apply(start + 4, "destroy", session("b").build()))))
+                .hasMessageContaining("several sessions");
+    }
+
+    @Test
+    void stopsAtAServiceThatConsulMayFailToDelete() throws IOException {
+        standby.replay(List.of(register(
+                start + 1,
+                new RegisterRequestBuilder().service(service("web")).check(check("WEB").build()))));
+        DeregisterRequest request = new DeregisterRequest("", "new", "web", "", "", new WriteRequest(""));
+
+        assertThatThrownBy(() -> standby.replay(List.of(command(start + 2, 1, request, DeregisterRequestCodec.INSTANCE))))
+                .hasMessageContaining("spelled in two ways");
+        assertThat(CatalogReads.service(standby.state(), "new", "web")).isNotNull();
+    }
+
+    @Test
+    void stopsAtAVirtualIpThatAGatewayWildcardMayKeep() throws IOException {
+        String json = "{\"Kind\": \"terminating-gateway\", \"Name\": \"all\", \"Services\": [{\"Name\": \"*\"}, {\"Name\": \"s\"}]}";
+        ConfigEntry gateway = JsonReader.decodeWhole(
+                Bytes.of(json).array(), TerminatingGatewayConfigEntryCodec.INSTANCE, JsonMode.LENIENT);
+        standby.apply(MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", "upsert", gateway, new WriteRequest("")));
+        NodeService mesh = NodeServiceBuilder.from(service("s"))
+                .connect(new ServiceConnect(true, null, null))
+                .build();
+        standby.replay(List.of(register(start + 1, new RegisterRequestBuilder().service(mesh))));
+        DeregisterRequest request = new DeregisterRequest("", "new", "s", "", "", new WriteRequest(""));
+
+        assertThatThrownBy(() -> standby.replay(List.of(command(start + 2, 1, request, DeregisterRequestCodec.INSTANCE))))
+                .hasMessageContaining("wildcard");
+    }
+
+    @Test
+    void comparesNodesAndRecordsThatSpanSeveralSteps() throws IOException {
+        List<LogEntry> large = new ArrayList<>();
+        while (large.size() < 1_000) {
+            large.add(register(start + 1 + large.size(), new RegisterRequestBuilder().service(service("s" + large.size()))));
+        }
+        large.add(write(start + 1_001, "set", "k".repeat(600_000)));
+        standby.replay(large);
+        ByteArrayOutputStream saved = new ByteArrayOutputStream();
+        StateStreamWriter.write(standby.state(), saved);
+
+        assertThat(StateComparison.difference(standby.state(), new ByteArrayInputStream(saved.toByteArray())))
+                .isNull();
+        standby.replay(List.of(register(start + 1_002, new RegisterRequestBuilder().service(service("extra")))));
+        assertThat(StateComparison.difference(standby.state(), new ByteArrayInputStream(saved.toByteArray())))
+                .startsWith("table services has");
+    }
+
+    private static LogEntry register(long index, RegisterRequestBuilder request) {
+        return command(index, 0, request.node("new").build(), RegisterRequestCodec.INSTANCE);
+    }
+
+    private static NodeService service(String id) {
+        return new NodeServiceBuilder().id(id).service(id).build();
+    }
+
+    private static HealthCheckBuilder check(String serviceId) {
+        return new HealthCheckBuilder().node("new").checkId("c").serviceId(serviceId);
+    }
+
+    private static SessionBuilder session(String id) {
+        return new SessionBuilder().id(id).name("leader").node("new");
+    }
+
+    private static LogEntry apply(long index, String operation, Session session) {
+        return command(
+                index, 3, new SessionRequest("", operation, session, new WriteRequest("")), SessionRequestCodec.INSTANCE);
     }
 
     @Test

@@ -9,6 +9,8 @@ import dev.praetor.model.migration.ReplayPosition;
 import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.migration.ReplayedWrite;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.state.Applied;
+import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
@@ -34,6 +36,7 @@ final class StandbyState {
     private final Recording recording;
     private StateMachine machine = new StateMachine();
     private long raftIndex;
+    private ChangeSet lastChanges = ChangeSet.EMPTY;
 
     /** Starts a replay from one of the recording's snapshots. */
     StandbyState(Recording recording, int snapshot) throws IOException {
@@ -93,8 +96,14 @@ final class StandbyState {
     @Nullable
     Object apply(CommandType type, Record request) {
         byte[] encoded = CommandCodec.encode(new Command(type, request));
-        return machine.apply(++raftIndex, Objects.requireNonNull(CommandCodec.decode(machine.schema(), encoded)))
-                .result();
+        Applied applied = machine.apply(++raftIndex, Objects.requireNonNull(CommandCodec.decode(machine.schema(), encoded)));
+        lastChanges = applied.changes();
+        return applied.result();
+    }
+
+    /** Returns what commit listeners see of the last command. */
+    ChangeSet lastChanges() {
+        return lastChanges;
     }
 
     /** Continues from a Raft snapshot of the current state. */

@@ -89,18 +89,18 @@ final class ConsulVirtualIps {
                         .anyMatch(kind -> FindEntries.get(transaction, kind, service) != null);
     }
 
-    /** Consul stores the links of a wildcard, but snapshots omit them. Only an ordinary instance always has one. */
+    /**
+     * Consul stores the links between gateways and services, but snapshots omit them. A wildcard adds and removes links,
+     * even those of services that are also listed by name. Only an ordinary instance is then certain to have one.
+     */
     private boolean isBehindGateway(NodeService last) {
         if (!isSet(ENABLED_FOR_GATEWAYS)) {
             return false;
         }
-        if (FindEntries.ofKind(transaction, GatewayLinks.TERMINATING).stream()
-                .flatMap(entry -> GatewayLinks.listedNames(entry).stream())
-                .anyMatch(name -> Names.same(name, last.service()))) {
-            return true;
-        }
         if (!GatewayLinks.hasTerminatingWildcard(transaction)) {
-            return false;
+            return FindEntries.ofKind(transaction, GatewayLinks.TERMINATING).stream()
+                    .flatMap(entry -> GatewayLinks.listedNames(entry).stream())
+                    .anyMatch(name -> Names.same(name, last.service()));
         }
         if (last.peerName().isEmpty()
                 && last.kind().isEmpty()

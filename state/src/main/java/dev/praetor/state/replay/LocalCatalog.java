@@ -22,10 +22,12 @@ import dev.praetor.state.table.Transaction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Writes this datacenter's nodes, services and checks as Consul does, in a protected transaction. */
@@ -190,15 +192,26 @@ final class LocalCatalog {
     /** Call this after a command's last write. */
     void finish() {
         requireOneSpellingOfDeletedServices();
+        Set<List<String>> updated = new HashSet<>();
         for (Change<?> change : List.copyOf(transaction.changes())) {
             if (change.after() instanceof HealthCheck check
                     && check.type().equals(SESSION_CHECK)
-                    && check.raftIndex().modifyIndex() != transaction.index()
-                    && check.equals(CatalogReads.check(transaction, check.node(), check.checkId()))) {
-                // When a session updates a check, Consul also copies the service's name and tags again.
-                transaction.put(CatalogTables.CHECKS, new CheckStore(transaction).withDefaults(check));
+                    && check.raftIndex().modifyIndex() != transaction.index()) {
+                finishSessionCheck(check, updated.add(List.of(check.node(), check.checkId())));
             }
         }
+    }
+
+    /** When a session updates a check, Consul also copies the service's name and tags again. */
+    private void finishSessionCheck(HealthCheck updated, boolean first) {
+        if (!updated.equals(CatalogReads.check(transaction, updated.node(), updated.checkId()))) {
+            return;
+        }
+        if (!first) {
+            // The output names the last session, and Consul reverses the order if they end each other.
+            throw new UnknownOutcomeException("the end of several sessions that update one check");
+        }
+        transaction.put(CatalogTables.CHECKS, new CheckStore(transaction).withDefaults(updated));
     }
 
     /**
