@@ -112,7 +112,10 @@ public final class Replica {
 
     static Optional<String> difference(StateSnapshot state, InputStream archive) throws IOException {
         AtomicReference<@Nullable String> difference = new AtomicReference<>();
-        long index = ArchiveReader.read(archive, stream -> difference.set(StateComparison.difference(state, UnknownData.rejectAll().filter(stream))))
+        long index = ArchiveReader.read(
+                        archive,
+                        stream -> difference.set(StateComparison.difference(
+                                state, UnknownData.rejectAll().filter(stream))))
                 .meta()
                 .index();
         if (index == 0 || index != indexOf(state)) {

@@ -249,14 +249,16 @@ final class ReplayTest {
     void stopsWhereSessionsEndEachOtherThroughACheck() throws IOException {
         HealthCheck check = check("")
                 .type("session")
-                .definition(new HealthCheckDefinitionBuilder().sessionName("leader").build())
+                .definition(
+                        new HealthCheckDefinitionBuilder().sessionName("leader").build())
                 .build();
         standby.replay(List.of(
                 register(start + 1, new RegisterRequestBuilder().check(check)),
                 apply(start + 2, "create", session("a").nodeChecks(List.of("c")).build()),
                 apply(start + 3, "create", session("b").build())));
 
-        assertThatThrownBy(() -> standby.replay(List.of(apply(start + 4, "destroy", session("b").build()))))
+        assertThatThrownBy(() -> standby.replay(
+                        List.of(apply(start + 4, "destroy", session("b").build()))))
                 .hasMessageContaining("several sessions");
     }
 
@@ -264,17 +266,22 @@ final class ReplayTest {
     void stopsAtAServiceThatConsulMayFailToDelete() throws IOException {
         standby.replay(List.of(register(
                 start + 1,
-                new RegisterRequestBuilder().service(service("web")).check(check("WEB").build()))));
+                new RegisterRequestBuilder()
+                        .service(service("web"))
+                        .check(check("WEB").build()))));
         DeregisterRequest request = new DeregisterRequest("", "new", "web", "", "", new WriteRequest(""));
 
-        assertThatThrownBy(() -> standby.replay(List.of(command(start + 2, 1, request, DeregisterRequestCodec.INSTANCE))))
+        assertThatThrownBy(
+                        () -> standby.replay(List.of(command(start + 2, 1, request, DeregisterRequestCodec.INSTANCE))))
                 .hasMessageContaining("spelled in two ways");
         assertThat(CatalogReads.service(standby.state(), "new", "web")).isNotNull();
     }
 
     @Test
     void stopsAtAVirtualIpThatAGatewayWildcardMayKeep() throws IOException {
-        String json = "{\"Kind\": \"terminating-gateway\", \"Name\": \"all\", \"Services\": [{\"Name\": \"*\"}, {\"Name\": \"s\"}]}";
+        String json =
+                "{\"Kind\": \"terminating-gateway\", \"Name\": \"all\", \"Services\": [{\"Name\": \"*\"}, {\"Name\":"
+                        + " \"s\"}]}";
         ConfigEntry gateway = JsonReader.decodeWhole(
                 Bytes.of(json).array(), TerminatingGatewayConfigEntryCodec.INSTANCE, JsonMode.LENIENT);
         standby.apply(MessageType.CONFIG_ENTRY, new ConfigEntryRequest("", "upsert", gateway, new WriteRequest("")));
@@ -284,7 +291,8 @@ final class ReplayTest {
         standby.replay(List.of(register(start + 1, new RegisterRequestBuilder().service(mesh))));
         DeregisterRequest request = new DeregisterRequest("", "new", "s", "", "", new WriteRequest(""));
 
-        assertThatThrownBy(() -> standby.replay(List.of(command(start + 2, 1, request, DeregisterRequestCodec.INSTANCE))))
+        assertThatThrownBy(
+                        () -> standby.replay(List.of(command(start + 2, 1, request, DeregisterRequestCodec.INSTANCE))))
                 .hasMessageContaining("wildcard");
     }
 
@@ -292,7 +300,8 @@ final class ReplayTest {
     void comparesNodesAndRecordsThatSpanSeveralSteps() throws IOException {
         List<LogEntry> large = new ArrayList<>();
         while (large.size() < 1_000) {
-            large.add(register(start + 1 + large.size(), new RegisterRequestBuilder().service(service("s" + large.size()))));
+            large.add(register(
+                    start + 1 + large.size(), new RegisterRequestBuilder().service(service("s" + large.size()))));
         }
         large.add(write(start + 1_001, "set", "k".repeat(600_000)));
         standby.replay(large);
@@ -324,7 +333,10 @@ final class ReplayTest {
 
     private static LogEntry apply(long index, String operation, Session session) {
         return command(
-                index, 3, new SessionRequest("", operation, session, new WriteRequest("")), SessionRequestCodec.INSTANCE);
+                index,
+                3,
+                new SessionRequest("", operation, session, new WriteRequest("")),
+                SessionRequestCodec.INSTANCE);
     }
 
     @Test

@@ -96,7 +96,8 @@ final class StandbyState {
     @Nullable
     Object apply(CommandType type, Record request) {
         byte[] encoded = CommandCodec.encode(new Command(type, request));
-        Applied applied = machine.apply(++raftIndex, Objects.requireNonNull(CommandCodec.decode(machine.schema(), encoded)));
+        Applied applied =
+                machine.apply(++raftIndex, Objects.requireNonNull(CommandCodec.decode(machine.schema(), encoded)));
         lastChanges = applied.changes();
         return applied.result();
     }
