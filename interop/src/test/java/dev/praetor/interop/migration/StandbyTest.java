@@ -2,6 +2,7 @@ package dev.praetor.interop.migration;
 
 import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.grpc.registry.PublicMethods;
@@ -54,14 +55,16 @@ final class StandbyTest {
         for (Machine server : standbys) {
             server.put("/v1/kv/relayed", server.name());
             assertThat(consul.getFirst().get("/v1/kv/relayed?raw")).isEqualTo(server.name());
-            assertThat(server.get("/v1/kv/relayed?raw&stale")).isEqualTo(server.name());
+            await().untilAsserted(() ->
+                    assertThat(server.get("/v1/kv/relayed?raw&stale")).isEqualTo(server.name()));
             assertThat(server.get("/v1/status/leader"))
                     .isEqualTo(consul.getFirst().get("/v1/status/leader"));
         }
         consul.getFirst().put("/v1/catalog/register", """
             {"Node": "db", "Address": "127.0.0.9", "Service": {"Service": "db"}}\
             """);
-        assertThat(standby.resolve("db.service.consul")).containsExactly("127.0.0.9");
+        await().untilAsserted(
+                        () -> assertThat(standby.resolve("db.service.consul")).containsExactly("127.0.0.9"));
     }
 
     @Test
