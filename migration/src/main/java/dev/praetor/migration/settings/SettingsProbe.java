@@ -41,7 +41,6 @@ import dev.praetor.protocol.SessionRules;
 import dev.praetor.server.members.ServerMember;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -215,20 +214,17 @@ final class SettingsProbe {
 
     /** A federation state records its index in the primary, so only there are both of its indexes always equal. */
     private void primaryByFederationStates(QueryOptions options) throws IOException {
-        List<String> datacenters = call(CatalogMethods.LIST_DATACENTERS, new DatacentersRequest(options));
-        List<String> candidates = new ArrayList<>();
-        for (String datacenter : datacenters) {
+        // The list starts with the nearest datacenter, so a primary never waits for another that is unreachable.
+        for (String datacenter : call(CatalogMethods.LIST_DATACENTERS, new DatacentersRequest(options))) {
             List<FederationState> states = Lists.orEmpty(
                     call(FederationMethods.LIST, in(datacenter, options)).states());
             if (!states.isEmpty()
                     && states.stream()
                             .allMatch(state -> state.primaryModifyIndex()
                                     == state.raftIndex().modifyIndex())) {
-                candidates.add(datacenter);
+                put(SettingNames.PRIMARY_DATACENTER, datacenter);
+                return;
             }
-        }
-        if (candidates.size() == 1) {
-            put(SettingNames.PRIMARY_DATACENTER, candidates.getFirst());
         }
     }
 

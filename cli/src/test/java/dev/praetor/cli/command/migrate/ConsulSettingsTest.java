@@ -66,7 +66,7 @@ final class ConsulSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.15, performance.enable_xds_load_balancing", "1.21, ''"})
+    @CsvSource({"1.15, performance.enable_xds_load_balancing", "1.21, ''", "1.23-dev, ''"})
     void readsEveryComparedSettingAsTheSameFileSetsIt(String release, String lacking) throws Exception {
         Map<String, String> consul = consul(release);
         Map<String, String> standby = standby("");
