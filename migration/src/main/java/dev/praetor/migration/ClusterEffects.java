@@ -4,6 +4,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.migration.plan.ConsulView;
 import dev.praetor.migration.plan.Effects;
 import dev.praetor.migration.plan.LogEffects;
+import dev.praetor.migration.preflight.CopyCheck;
 import dev.praetor.migration.raft.AppendEntries;
 import dev.praetor.migration.raft.ConsulRaftClient;
 import dev.praetor.migration.raft.InstallSnapshot;
@@ -47,6 +48,7 @@ final class ClusterEffects implements Effects {
     private static final Duration TERM_TIMEOUT = Duration.ofSeconds(1);
 
     private final LocalCluster cluster;
+    private final CopyCheck copyCheck;
     private final ConsulServers consul;
     private final ConsulMembership membership;
     private final RaftServer self;
@@ -69,6 +71,7 @@ final class ClusterEffects implements Effects {
             LogReceiver receiver,
             long term) {
         this.cluster = standby.cluster();
+        this.copyCheck = new CopyCheck(context);
         this.consul = standby.consul();
         this.membership = membership;
         this.self =
@@ -179,8 +182,11 @@ final class ClusterEffects implements Effects {
         try (Download download = consul.snapshot(membership.locate(server), token)) {
             if (download.index() >= minIndex) {
                 cluster.restore(term, download.archive());
+                copyCheck.require();
             }
             return download.index();
+        } catch (IOException failure) {
+            throw copyCheck.explain(failure, () -> consul.snapshot(membership.locate(server), token));
         } finally {
             copying.unlock();
         }

@@ -45,6 +45,7 @@ import dev.praetor.server.snapshot.LocalSnapshots;
 import dev.praetor.server.snapshot.RoutedSnapshots;
 import dev.praetor.server.snapshot.SnapshotClient;
 import dev.praetor.server.snapshot.SnapshotSettings;
+import dev.praetor.server.stored.StoredObjects;
 import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.server.watch.MetaSource;
 import dev.praetor.state.migration.MigrationStateModule;
@@ -217,7 +218,10 @@ final class RequestRouting implements Router, AutoCloseable {
                 executor,
                 tools.leaderExecutor(),
                 SnapshotSettings.of(settings.dataDirectory()),
-                new CredentialPolicy(settings.connect(), System.getenv()));
+                new CredentialPolicy(settings.connect(), System.getenv()),
+                state -> new StoredObjects(StoredObjects.Host.of(settings))
+                        .check(state)
+                        .summary());
         SnapshotService routed = new RoutedSnapshots(
                 placement,
                 new GuardedSnapshots(local, this::snapshotPermissions),

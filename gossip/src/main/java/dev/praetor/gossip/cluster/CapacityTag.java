@@ -14,6 +14,9 @@ public final class CapacityTag {
     /** The heap that a server needs besides its state. */
     private static final long BASELINE = 48L << 20;
 
+    private static final long HEAP_STEP = 64L << 20;
+    private static final long MAX_COMPRESSED_HEAP = 31L << 30;
+
     /** The capacity of this process in bytes. */
     public static final long LOCAL =
             capacity(HeapShare.heap(), System.getProperty("java.vm.compressedOopsMode") != null);
@@ -30,6 +33,15 @@ public final class CapacityTag {
         return Math.max(1, (compressedReferences ? bytes : bytes / 3 * 2) >> 20) << 20;
     }
 
+    /** Returns the smallest heap with at least this capacity, as a multiple of 64 MiB. Both are in bytes. */
+    public static long heapFor(long capacity) {
+        long heap = HEAP_STEP;
+        while (capacity(heap, heap < MAX_COMPRESSED_HEAP) < capacity) {
+            heap += HEAP_STEP;
+        }
+        return heap;
+    }
+
     public static Map<String, String> addTo(Map<String, String> tags) {
         Map<String, String> marked = new TreeMap<>(tags);
         marked.put(TAG, Long.toString(LOCAL >> 20));
@@ -38,7 +50,11 @@ public final class CapacityTag {
 
     /** Returns a member's capacity in bytes, or {@link Long#MAX_VALUE} if it reports none, as earlier releases do. */
     public static long of(Member member) {
-        String value = member.tag(TAG);
+        return parse(member.tag(TAG));
+    }
+
+    /** Like {@link #of}, for the tag's value. */
+    public static long parse(String value) {
         return !value.isEmpty() && value.matches("[1-9][0-9]{0,8}") ? Long.parseLong(value) << 20 : Long.MAX_VALUE;
     }
 }

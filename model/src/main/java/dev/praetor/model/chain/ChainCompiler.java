@@ -115,7 +115,7 @@ public final class ChainCompiler {
     private static Budget budget(String service) {
         return new Budget(
                 (long) MAX_MEBIBYTES << 20,
-                () -> new ChainException("discovery chain " + GoQuote.quote(service) + " exceeds the limit of "
+                () -> ChainException.overLimit("discovery chain " + GoQuote.quote(service) + " exceeds the limit of "
                         + MAX_MEBIBYTES + " MiB; use fewer nested splitters or targets"));
     }
 

@@ -7,15 +7,30 @@ public final class ChainException extends RuntimeException {
 
     private final String text;
     private final String linkingResolver;
+    private final boolean overLimit;
 
     ChainException(String text) {
         this(text, "");
     }
 
     ChainException(String text, String linkingResolver) {
+        this(text, linkingResolver, false);
+    }
+
+    private ChainException(String text, String linkingResolver, boolean overLimit) {
         super(text, null, false, false);
         this.text = text;
         this.linkingResolver = linkingResolver;
+        this.overLimit = overLimit;
+    }
+
+    static ChainException overLimit(String text) {
+        return new ChainException(text, "", true);
+    }
+
+    /** Returns whether the chain exceeds a limit that Consul does not have. */
+    public boolean isOverLimit() {
+        return overLimit;
     }
 
     /** Returns the message, which is never null. */

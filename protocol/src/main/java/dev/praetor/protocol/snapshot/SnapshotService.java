@@ -28,6 +28,7 @@ public interface SnapshotService {
      * The state was replaced.
      *
      * @param skipped the snapshot's data that Praetor does not know, and dropped
+     * @param warning names the restored objects that need attention, on one line of ASCII; usually empty
      */
-    record Restored(List<SkippedData> skipped) {}
+    record Restored(List<SkippedData> skipped, String warning) {}
 }

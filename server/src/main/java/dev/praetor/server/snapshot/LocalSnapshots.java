@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,11 +49,13 @@ public final class LocalSnapshots implements SnapshotService {
     private final Executor leaderExecutor;
     private final SnapshotSettings settings;
     private final CredentialPolicy credentials;
+    private final Function<StateSnapshot, String> review;
     private final Semaphore saves;
 
     /**
      * @param threads runs each task on its own thread, since tasks may block or run for a long time
      * @param leaderExecutor the leader's executor, which runs one task at a time
+     * @param review returns the warning about a restored state, or an empty string
      */
     public LocalSnapshots(
             Consensus consensus,
@@ -61,7 +64,8 @@ public final class LocalSnapshots implements SnapshotService {
             Executor threads,
             Executor leaderExecutor,
             SnapshotSettings settings,
-            CredentialPolicy credentials) {
+            CredentialPolicy credentials,
+            Function<StateSnapshot, String> review) {
         this.consensus = consensus;
         this.meta = meta;
         this.clock = clock;
@@ -69,6 +73,7 @@ public final class LocalSnapshots implements SnapshotService {
         this.leaderExecutor = leaderExecutor;
         this.settings = settings;
         this.credentials = credentials;
+        this.review = review;
         this.saves = new Semaphore(settings.maxConcurrentSaves());
         deleteLeftovers(settings);
     }
@@ -154,8 +159,24 @@ public final class LocalSnapshots implements SnapshotService {
                     .addKeyValue("data", UnknownData.describe(unknown.skipped()))
                     .log("the restore dropped data that Praetor does not know");
         }
+        Restored restored = new Restored(unknown.skipped(), warning());
         // Respond only after the leader tasks have restarted for the new state.
-        leaderExecutor.execute(() -> reply.succeed(new Restored(unknown.skipped())));
+        leaderExecutor.execute(() -> reply.succeed(restored));
+    }
+
+    /** The restore has taken effect, so this never fails. */
+    private String warning() {
+        String warning;
+        try {
+            warning = review.apply(consensus.snapshot());
+        } catch (RuntimeException failure) {
+            warning = "The restored objects could not be checked: "
+                    + failure.getClass().getSimpleName();
+        }
+        if (!warning.isEmpty()) {
+            LOG.atWarn().addKeyValue("problems", warning).log("some restored objects need attention");
+        }
+        return warning;
     }
 
     private void propose(IncomingSnapshot incoming, RestoreProposals proposals) throws IOException {

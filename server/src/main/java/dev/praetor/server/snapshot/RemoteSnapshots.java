@@ -4,6 +4,7 @@ import dev.praetor.base.Lists;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
+import dev.praetor.model.snapshot.SnapshotResponse;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
@@ -14,6 +15,7 @@ import dev.praetor.rpc.SnapshotExchange;
 import dev.praetor.server.cluster.ServerLinks;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -67,8 +69,9 @@ record RemoteSnapshots(ServerLinks.SnapshotDialer dialer, Executor threads) {
                 SnapshotMessages.writeRequest(exchange, request, SnapshotRequest.RESTORE);
                 exchange.output().flush();
                 send(archive, exchange);
-                reply.succeed(new SnapshotService.Restored(Lists.orEmpty(
-                        SnapshotMessages.readWholeResponse(exchange).skipped())));
+                SnapshotResponse response = SnapshotMessages.readWholeResponse(exchange);
+                reply.succeed(new SnapshotService.Restored(
+                        Lists.orEmpty(response.skipped()), Objects.requireNonNullElse(response.warning(), "")));
             } catch (IOException | RuntimeException failure) {
                 reply.fail(rejection(failure));
             }

@@ -56,7 +56,10 @@ public final class SnapshotConnections implements SnapshotRpcHandler {
                 SnapshotMessages.writeResponse(
                         exchange,
                         new SnapshotResponse(
-                                "", QueryMetaCodec.ZERO, done.skipped().isEmpty() ? null : done.skipped()));
+                                "",
+                                QueryMetaCodec.ZERO,
+                                done.skipped().isEmpty() ? null : done.skipped(),
+                                done.warning().isEmpty() ? null : done.warning()));
             case Outcome.Failure<SnapshotService.Restored>(Throwable cause) ->
                 reject(exchange, String.valueOf(cause.getMessage()));
         }

@@ -30,6 +30,7 @@ import dev.praetor.server.ca.CaClient;
 import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.Placement;
+import dev.praetor.server.stored.StoredObjects;
 import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
@@ -106,7 +107,10 @@ class LocalSnapshotsTest {
                 task -> Thread.ofPlatform().daemon().start(task),
                 Runnable::run,
                 new SnapshotSettings(directory.resolve("restore"), maxStateBytes, minFreeBytes, 2),
-                new CredentialPolicy(ConnectSettings.DEFAULT, Map.of()));
+                new CredentialPolicy(ConnectSettings.DEFAULT, Map.of()),
+                state -> new StoredObjects(new StoredObjects.Host(ConnectSettings.DEFAULT, true))
+                        .check(state)
+                        .summary());
         return new RoutedSnapshots(
                 new Placement("dc1", hold),
                 local,
@@ -156,6 +160,20 @@ class LocalSnapshotsTest {
         assertThatThrownBy(() -> strict.checkBeforeUse(restored)).hasMessageContaining("connect.ca_credential_dirs");
         new CredentialPolicy(CaClient.settings(Map.of(), directory.toString()).connect(), Map.of())
                 .checkBeforeUse(restored);
+    }
+
+    @Test
+    void restoreSucceedsAndNamesAnObjectThatDoesNotWork() throws Exception {
+        assertThat(await(snapshots.restore(RESTORE, new ByteArrayInputStream(bytes(await(snapshots.save(SAVE))))))
+                        .warning())
+                .isEmpty();
+        storeCa("vault", Map.of("KeyFile", "/etc/key.pem"));
+        byte[] archive = bytes(await(snapshots.save(SAVE)));
+        storeCa("consul", Map.of());
+
+        assertThat(await(snapshots.restore(RESTORE, new ByteArrayInputStream(archive)))
+                        .warning())
+                .contains("the CA configuration", "/etc/key.pem", "connect.ca_credential_dirs");
     }
 
     /** The mesh's first command after a restore loads the snapshot's CA. */

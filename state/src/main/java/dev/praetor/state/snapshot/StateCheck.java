@@ -1,12 +1,14 @@
 package dev.praetor.state.snapshot;
 
 import dev.praetor.model.wire.MsgpackException;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.snapshot.format.StateException;
 import dev.praetor.state.table.Transaction;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Consumer;
 
 /** Verifies, record by record, that a snapshot's state can be restored. */
 public final class StateCheck {
@@ -26,6 +28,17 @@ public final class StateCheck {
      * @throws IOException if the stream fails
      */
     public static void check(InputStream state) throws IOException {
+        var _ = check(state, _ -> {});
+    }
+
+    /**
+     * Like {@link #check(InputStream)}, and shows the rows to a visitor.
+     *
+     * @param batches receives the rows a few at a time, each batch as a state of its own
+     * @return an estimate of {@link StateSnapshot#heapBytes} after a restore
+     */
+    public static long check(InputStream state, Consumer<StateSnapshot> batches) throws IOException {
+        long heapBytes = 0;
         StateStream stream = new StateStream(state);
         try {
             RecordReader reader = reader();
@@ -38,12 +51,21 @@ public final class StateCheck {
                 bytes += record.length;
                 if (count % BATCH_RECORDS == 0 || bytes >= BATCH_BYTES) {
                     bytes = 0;
+                    heapBytes += finish(reader, batches);
                     reader = reader();
                 }
             }
+            return heapBytes + finish(reader, batches);
         } catch (MsgpackException malformed) {
             throw new StateException(String.valueOf(malformed.getMessage()));
         }
+    }
+
+    private static long finish(RecordReader reader, Consumer<StateSnapshot> batches) {
+        StateSnapshot batch =
+                StateSnapshot.of(reader.index(), 0, 0, reader.tables().freeze());
+        batches.accept(batch);
+        return batch.heapBytes();
     }
 
     private static RecordReader reader() {

@@ -6,10 +6,8 @@ import dev.praetor.base.Lists;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
-import dev.praetor.cli.client.StreamedDownload;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.format.Fields;
-import dev.praetor.cli.terminal.Progress;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.migration.preflight.LanAgent;
@@ -29,10 +27,6 @@ import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonException;
-import dev.praetor.state.snapshot.StateCheck;
-import dev.praetor.state.snapshot.UnknownData;
-import dev.praetor.state.snapshot.archive.ArchiveReader;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +47,10 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
     /**
      * Runs the checks.
      *
+     * @param config the new servers' configuration, if it is known
      * @throws ClientException if the agent is unreachable or rejects the token
      */
-    List<Finding> run() throws ClientException {
+    List<Finding> run(@Nullable RuntimeConfig config) throws ClientException {
         Map<String, @Nullable Object> description = object("/v1/agent/self");
         Map<String, @Nullable Object> self = Fields.object(description.get("Config"));
         List<LanAgent> agents = lanAgents(list("/v1/agent/members"));
@@ -69,11 +64,10 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
             // Every other request would wait for a leader too.
             return List.of(version, Finding.fail("servers", "Cannot read the Raft peers: " + e.getMessage(), RETRY));
         }
-        return List.of(
-                version,
-                Preflight.servers(agents, peers),
-                Preflight.standbys(agents),
-                snapshot(),
+        List<Finding> findings =
+                new ArrayList<>(List.of(version, Preflight.servers(agents, peers), Preflight.standbys(agents)));
+        findings.addAll(SnapshotChecks.run(agent, terminal, agents, config));
+        findings.addAll(List.of(
                 attempt("ca", "fail", () -> Preflight.ca(caProvider())),
                 attempt("federation", "fail", () -> Preflight.federation(gatewayMeta())),
                 attempt(
@@ -91,7 +85,8 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                         () -> Warnings.mesh(jwtDestinations(), caProvider().equals("consul") && isSecondary(self))),
                 attempt("services", "warn", () -> Warnings.services(registrations(agents))),
                 attempt("locality", "warn", () -> Warnings.locality(nodes(), names(agents))),
-                attempt("addresses", "warn", () -> Warnings.addresses(agents, dialingPeers(), proxyNodes())));
+                attempt("addresses", "warn", () -> Warnings.addresses(agents, dialingPeers(), proxyNodes()))));
+        return findings;
     }
 
     /** Compares the new servers' configuration with the agent's, if that is one of Consul's servers. */
@@ -184,28 +179,6 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                         Fields.flag(peer, "Voter"),
                         0))
                 .toList();
-    }
-
-    /** The snapshot holds secrets, so it is never written to disk. */
-    private Finding snapshot() {
-        try (Progress progress = Progress.start(terminal, done -> "Checking a snapshot: " + Progress.bytes(done, 0))) {
-            long size = StreamedDownload.read(
-                            agent,
-                            new Target("/v1/snapshot"),
-                            archive -> ArchiveReader.read(
-                                    progress.counting(archive),
-                                    state -> StateCheck.check(
-                                            UnknownData.rejectAll().filter(state))))
-                    .stateSize();
-            return Finding.ok(
-                    "snapshot",
-                    "Praetor can load the snapshot, which holds " + Progress.bytes(size, 0) + " uncompressed");
-        } catch (IOException e) {
-            return Finding.fail(
-                    "snapshot",
-                    "Praetor cannot load the snapshot: " + e.getMessage(),
-                    "Use a management token, and check the result of: consul snapshot save FILE");
-        }
     }
 
     private String caProvider() throws ClientException {

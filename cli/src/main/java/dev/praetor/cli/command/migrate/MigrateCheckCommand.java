@@ -18,6 +18,7 @@ import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.FindingCodec;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code migrate check}: the read-only preflight. */
 public final class MigrateCheckCommand implements Command {
@@ -35,33 +36,36 @@ public final class MigrateCheckCommand implements Command {
             return FindingReport.FAILED;
         }
         List<Finding> findings = new ArrayList<>();
+        List<String> paths = directories.get();
+        RuntimeConfig config = paths.isEmpty() ? null : loadConfig(paths, findings);
         HttpPreflight preflight = new HttpPreflight(requests.connect(terminal), terminal);
         try {
-            findings.addAll(preflight.run());
+            findings.addAll(0, preflight.run(config));
         } catch (ClientException e) {
             terminal.error().println("Error checking the datacenter: " + e.getMessage());
             return FindingReport.FAILED;
         }
-        if (!directories.get().isEmpty()) {
-            findings.addAll(checkConfig(directories.get(), preflight));
+        if (config != null) {
+            findings.add(preflight.settings(String.join(" ", paths), config));
         }
         return FindingReport.print(
                 JsonTree.parse(JsonLists.encode(findings, FindingCodec.INSTANCE)), format.isJson(), terminal.out());
     }
 
-    private static List<Finding> checkConfig(List<String> paths, HttpPreflight preflight) {
+    /** Adds the result of validating the configuration, and returns it if it is valid. */
+    private static @Nullable RuntimeConfig loadConfig(List<String> paths, List<Finding> findings) {
         String names = String.join(" ", paths);
         String fix = "Correct the configuration, and check it with: praetor validate " + names;
         try {
             RuntimeConfig config = ValidateCommand.load(paths, "");
-            return List.of(
-                    Finding.ok("config", "The configuration in " + names + " is valid"),
-                    preflight.settings(names, config));
+            findings.add(Finding.ok("config", "The configuration in " + names + " is valid"));
+            return config;
         } catch (ConfigException e) {
-            return List.of(Finding.fail("config", e.text().strip(), fix));
+            findings.add(Finding.fail("config", e.text().strip(), fix));
         } catch (StartException e) {
-            return List.of(Finding.fail("config", e.text().strip(), fix));
+            findings.add(Finding.fail("config", e.text().strip(), fix));
         }
+        return null;
     }
 
     @Override

@@ -50,6 +50,10 @@ public final class SnapshotRestoreCommand implements Command {
                 response = client.put(target, progress.counting(archive)).requireSuccess();
             }
             terminal.out().println("Restored snapshot");
+            String warning = response.headers().get("x-praetor-warning");
+            if (warning != null) {
+                terminal.error().println("Warning: " + warning);
+            }
             // Consul and older agents ignore the parameter, and send no body.
             if (skipUnknown.get() && response.body().length > 0) {
                 response.decode(Codecs.list(SkippedDataCodec.INSTANCE))

@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.DebugConfig;
+import dev.praetor.base.hcl.Hcl;
+import dev.praetor.base.hcl.HclException;
 import dev.praetor.cli.FakeAgent;
 import dev.praetor.cli.FakeAgent.CommandResult;
+import dev.praetor.model.config.ConfigEntrySnapshotFormat;
+import dev.praetor.model.config.EntryReader;
 import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.peering.PeeringErrors;
 import dev.praetor.model.snapshot.SnapshotMetaBuilder;
+import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.snapshot.archive.ArchiveWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -138,6 +144,24 @@ final class MigrateCheckCommandTest {
         agent.withHeader("X-Consul-Results-Filtered-By-ACLs", "true");
 
         assertThat(check(2)).contains("management token");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        "EnvoyExtensions": [{"Name": "builtin/lua", "Arguments": {"Script": "x", "Listener": "s3cret"}}] | 2 | fail
+        "UpstreamConfig": {"Defaults": {"EnvoyClusterJSON": "{"}} | 1 | warn
+        """)
+    void namesAnEntryThatProxiesCannotUse(String field, int exitCode, String level) throws IOException, HclException {
+        String json = "{\"Kind\": \"service-defaults\", \"Name\": \"web\", " + field + "}";
+        MsgpackWriter record = new MsgpackWriter();
+        ConfigEntrySnapshotFormat.write(
+                EntryReader.read(Hcl.parseData(json.getBytes(StandardCharsets.UTF_8), new ArrayList<>())), record);
+        serveSnapshot("8016" + HexFormat.of().formatHex(record.toByteArray()));
+
+        assertThat(check(exitCode))
+                .containsPattern(level + " +objects .*service-defaults \"web\"")
+                .containsPattern("ok +quota .*-Xmx")
+                .doesNotContain("s3cret");
     }
 
     @Test

@@ -24,7 +24,29 @@ public final class AuthMethods {
             case "jwt" -> JwtMethod.of(config, tools);
             case "kubernetes" -> KubernetesMethod.of(config, tools);
             case "oidc" -> OidcMethod.of(config, tools);
-            default -> throw new MethodException("Type should be one of: [aws-iam jwt kubernetes]");
+            default -> throw unknownType();
         };
+    }
+
+    /** Validates the Config without calling any server, and returns the method's {@link AuthMethod#emptyIdentity}. */
+    public static Identity emptyIdentity(String type, Map<String, @Nullable Object> config) throws MethodException {
+        return switch (type) {
+            case "aws-iam" -> AwsMethod.emptyIdentity(AwsSettings.of(config));
+            case "jwt" -> emptyIdentity(JwtSettings.of(config));
+            case "kubernetes" -> {
+                var _ = KubernetesApi.Settings.of(config);
+                yield KubernetesMethod.EMPTY_IDENTITY;
+            }
+            case "oidc" -> emptyIdentity(OidcSettings.of(config).jwt());
+            default -> throw unknownType();
+        };
+    }
+
+    private static Identity emptyIdentity(JwtSettings settings) {
+        return new ClaimMapping(settings.values(), settings.lists()).emptyIdentity();
+    }
+
+    private static MethodException unknownType() {
+        return new MethodException("Type should be one of: [aws-iam jwt kubernetes]");
     }
 }

@@ -28,7 +28,7 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
         SignedRequest entityRequest = token.entity();
         if (entityRequest == null) {
             settings.checkTrusted(arn.canonical());
-            return identity(arn.name(), id, caller.account(), "", Map.of());
+            return identity(settings, arn.name(), id, caller.account(), "", Map.of());
         }
         checkServerId(entityRequest);
         AwsApi.Entity entity = api.entity(entityRequest, token.entityAction());
@@ -37,7 +37,7 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
             throw new MethodException("unique id mismatch in login token");
         }
         settings.checkTrusted(entity.arn());
-        return identity(arn.name(), id, caller.account(), entity.path(), entity.tags());
+        return identity(settings, arn.name(), id, caller.account(), entity.path(), entity.tags());
     }
 
     private void checkServerId(SignedRequest request) throws MethodException {
@@ -48,10 +48,15 @@ record AwsMethod(AwsSettings settings, AwsApi api) implements AuthMethod {
 
     @Override
     public Identity emptyIdentity() {
-        return identity("", "", "", "", Map.of());
+        return emptyIdentity(settings);
     }
 
-    private Identity identity(String name, String id, String account, String path, Map<String, String> allTags) {
+    static Identity emptyIdentity(AwsSettings settings) {
+        return identity(settings, "", "", "", "", Map.of());
+    }
+
+    private static Identity identity(
+            AwsSettings settings, String name, String id, String account, String path, Map<String, String> allTags) {
         Map<String, String> tags = new HashMap<>();
         settings.tags().forEach(tag -> tags.put(tag, allTags.getOrDefault(tag, "")));
         Map<String, String> projected = new HashMap<>(Map.of(

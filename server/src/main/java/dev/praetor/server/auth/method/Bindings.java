@@ -55,6 +55,27 @@ public final class Bindings {
         }
     }
 
+    /**
+     * Checks that a stored rule uses only the syntax that Praetor supports. Unlike {@link #check}, this allows a variable
+     * that the auth method no longer maps, which fails in Consul too.
+     */
+    public static void checkSyntax(BindingRule rule, Identity emptyIdentity) throws MethodException {
+        try {
+            Filter.compile(rule.selector(), SelectorNames.of(emptyIdentity));
+        } catch (FilterException e) {
+            throw new MethodException("invalid Selector: " + e.message());
+        }
+        if (!isKnown(rule.bindType())) {
+            throw new MethodException("unknown BindType " + GoQuote.quote(rule.bindType()));
+        }
+        try {
+            Interpolation.checkSyntax(rule.bindName());
+            Interpolation.checkSyntax(rule.variable() == null ? "" : rule.variable());
+        } catch (MethodException e) {
+            throw new MethodException("unsupported expression in BindName or BindVars: " + e.text());
+        }
+    }
+
     private static boolean isKnown(String bindType) {
         return Set.of("service", "node", "role", "policy", TEMPLATED_POLICY).contains(bindType);
     }

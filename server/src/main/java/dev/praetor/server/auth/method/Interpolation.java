@@ -3,6 +3,8 @@ package dev.praetor.server.auth.method;
 import dev.praetor.base.go.GoQuote;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Substitutes {@code ${name}} variables in a string, lowercasing their values as Consul does. A doubled dollar sign
@@ -14,10 +16,10 @@ final class Interpolation {
     private static final String OPEN = "${";
 
     private final String text;
-    private final Map<String, String> values;
+    private final Function<String, @Nullable String> values;
     private int at;
 
-    private Interpolation(String text, Map<String, String> values) {
+    private Interpolation(String text, Function<String, @Nullable String> values) {
         this.text = text;
         this.values = values;
     }
@@ -26,7 +28,19 @@ final class Interpolation {
      * @throws MethodException with the position of a syntax error or unknown variable
      */
     static String of(String text, Map<String, String> values) throws MethodException {
-        return text.contains(OPEN) ? new Interpolation(text, values).run() : text;
+        return text.contains(OPEN) ? new Interpolation(text, values::get).run() : text;
+    }
+
+    /** Throws unless each expression is the name of a variable, which need not exist. */
+    static void checkSyntax(String text) throws MethodException {
+        var _ = new Interpolation(text, name -> isLiteral(name) ? null : "").run();
+    }
+
+    private static boolean isLiteral(String name) {
+        return name.equals("true")
+                || name.equals("false")
+                || name.charAt(0) == '-'
+                || Character.isDigit(name.charAt(0));
     }
 
     private String run() throws MethodException {
@@ -60,7 +74,7 @@ final class Interpolation {
             throw unexpected("\"}\"");
         }
         at++;
-        String value = values.get(name);
+        String value = values.apply(name);
         if (value == null) {
             throw new MethodException(position(start) + ": unknown variable accessed: " + name);
         }

@@ -22,24 +22,39 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
 
     private static final String REVIEWS = "tokenreviews.authentication.k8s.io";
 
+    /** The validated Config. */
+    record Settings(Url base, List<X509Certificate> trusted, String token) {
+        static Settings of(Map<String, @Nullable Object> config) throws MethodException {
+            ConfigReader reader = new ConfigReader(config);
+            String host = reader.string("Host");
+            String caPem = reader.string("CACert");
+            String token = reader.string("ServiceAccountJWT");
+            reader.finish();
+            require("Host", host);
+            require("CACert", caPem);
+            List<X509Certificate> trusted = KubernetesApi.trusted(caPem);
+            require("ServiceAccountJWT", token);
+            try {
+                SignedToken.parse(token);
+            } catch (MethodException malformed) {
+                throw new MethodException("Config.ServiceAccountJWT is not a valid JWT: " + malformed.text());
+            }
+            return new Settings(parseHost(host), trusted, token.strip());
+        }
+
+        /** Omits the token. */
+        @Override
+        public String toString() {
+            return "KubernetesApi.Settings";
+        }
+    }
+
     /** Creates the client without sending a request. */
     static KubernetesApi of(Map<String, @Nullable Object> config, MethodTools tools) throws MethodException {
-        ConfigReader reader = new ConfigReader(config);
-        String host = reader.string("Host");
-        String caPem = reader.string("CACert");
-        String token = reader.string("ServiceAccountJWT");
-        reader.finish();
-        require("Host", host);
-        require("CACert", caPem);
-        List<X509Certificate> trusted = trusted(caPem);
-        require("ServiceAccountJWT", token);
-        try {
-            SignedToken.parse(token);
-        } catch (MethodException malformed) {
-            throw new MethodException("Config.ServiceAccountJWT is not a valid JWT: " + malformed.text());
-        }
-        Redirects redirects = Redirects.withinOrigin(tools.client(trusted));
-        return new KubernetesApi(new RetryAfter(redirects, tools.clock(), tools.timers()), base(host), token.strip());
+        Settings settings = Settings.of(config);
+        Redirects redirects = Redirects.withinOrigin(tools.client(settings.trusted()));
+        return new KubernetesApi(
+                new RetryAfter(redirects, tools.clock(), tools.timers()), settings.base(), settings.token());
     }
 
     private static void require(String name, String value) throws MethodException {
@@ -62,7 +77,7 @@ record KubernetesApi(RetryAfter client, Url base, String token) {
     }
 
     /** Accepts a URL, or a host with an optional port, which implies HTTPS. */
-    private static Url base(String host) throws MethodException {
+    private static Url parseHost(String host) throws MethodException {
         boolean hasScheme = host.contains("://");
         Url url = MethodUrls.parse(hasScheme ? host : "https://" + host);
         if (url.authority().isEmpty() || !hasScheme && !List.of("", "/").contains(url.path())) {

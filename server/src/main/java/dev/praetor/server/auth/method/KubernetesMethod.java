@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 record KubernetesMethod(KubernetesApi api) implements AuthMethod {
 
+    static final Identity EMPTY_IDENTITY = identity("", "", "");
+
     private static final String SERVICE_NAME = "consul.hashicorp.com/service-name";
 
     static KubernetesMethod of(Map<String, @Nullable Object> config, MethodTools tools) throws MethodException {
@@ -63,7 +65,7 @@ record KubernetesMethod(KubernetesApi api) implements AuthMethod {
 
     @Override
     public Identity emptyIdentity() {
-        return identity("", "", "");
+        return EMPTY_IDENTITY;
     }
 
     private static Identity identity(String namespace, String name, String uid) {

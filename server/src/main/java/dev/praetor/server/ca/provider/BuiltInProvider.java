@@ -4,6 +4,7 @@ import dev.praetor.base.Digests;
 import dev.praetor.base.pki.Certificate;
 import dev.praetor.base.pki.Issuer;
 import dev.praetor.base.pki.KeySpec;
+import dev.praetor.base.pki.PkiException;
 import dev.praetor.base.pki.SigningKey;
 import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
@@ -81,6 +82,26 @@ public final class BuiltInProvider implements CaProvider {
             }
         });
         return state;
+    }
+
+    /**
+     * Checks a configuration and the keys that are stored for it.
+     *
+     * @param needsRootKey whether the key of a root must exist
+     * @throws RpcException if the settings are invalid, or that key is missing
+     * @throws PkiException if a key or root is unusable
+     */
+    public static void checkStored(ConfigValues values, StateReader state, boolean needsRootKey) {
+        String given = values.text("PrivateKey", "") + "," + values.text("RootCert", "");
+        KeySpec key = CommonSettings.read(values).key();
+        CAConsulProviderState stored = stored(state, given, key, true);
+        if (stored != null
+                && !stored.rootCert().isEmpty()
+                && stored.intermediateCert().isEmpty()) {
+            var _ = Issuer.of(Certificate.parse(stored.rootCert()), SigningKey.parse(stored.privateKey()));
+        } else if (needsRootKey && stored == null) {
+            throw new RpcException("the key of the active root is missing");
+        }
     }
 
     @Override
@@ -171,15 +192,21 @@ public final class BuiltInProvider implements CaProvider {
 
     /** Settings that select the same key have the same ID, so that changing a TTL does not rotate the root. */
     private String stateId() {
-        KeySpec key = settings.key();
-        return hash(givenKey + "," + givenRoot + "," + key.type() + "," + key.bits() + "," + context.primary());
+        return stateId(givenKey + "," + givenRoot, settings.key(), context.primary());
+    }
+
+    private static String stateId(String given, KeySpec key, boolean primary) {
+        return hash(given + "," + key.type() + "," + key.bits() + "," + primary);
+    }
+
+    private @Nullable CAConsulProviderState stored() {
+        return stored(state.get(), givenKey + "," + givenRoot, settings.key(), context.primary());
     }
 
     /** Also tries the IDs of early Consul releases. */
-    private @Nullable CAConsulProviderState stored() {
-        StateReader current = state.get();
-        String given = givenKey + "," + givenRoot;
-        return Stream.of(stateId(), hash(given + "," + context.primary()), given)
+    private static @Nullable CAConsulProviderState stored(
+            StateReader current, String given, KeySpec key, boolean primary) {
+        return Stream.of(stateId(given, key, primary), hash(given + "," + primary), given)
                 .map(id -> CaTables.providerState(current, id))
                 .filter(Objects::nonNull)
                 .findFirst()

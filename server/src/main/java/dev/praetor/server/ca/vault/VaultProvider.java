@@ -17,10 +17,12 @@ import dev.praetor.server.ca.provider.StaleSignerException;
 import dev.praetor.server.ca.provider.Work;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +53,40 @@ public final class VaultProvider implements CaProvider {
         this.client = new VaultClient(settings, context.timers());
         this.rootMount = new PkiMount(client, settings.root());
         this.intermediateMount = new PkiMount(client, settings.intermediate());
+    }
+
+    /**
+     * Checks the settings that depend neither on a server's environment nor on its datacenter.
+     *
+     * @return the credential files that a server will read
+     * @throws RpcException if the settings are invalid
+     */
+    public static List<String> checkWithoutHost(ConfigValues values) {
+        // The server's environment may supply the address.
+        VaultSettings settings = VaultSettings.read(values, false, Map.of("VAULT_ADDR", "https://vault"));
+        return Stream.concat(
+                        Stream.ofNullable(settings.auth()).flatMap(auth -> auth.files().values().stream()),
+                        Stream.of(settings.tls().certFile(), settings.tls().keyFile()))
+                .filter(file -> !file.isEmpty())
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Checks the settings and reads the files that they name, without contacting Vault. The caller must first apply the
+     * {@link CredentialPolicy}.
+     *
+     * @throws RpcException if the settings are invalid
+     * @throws IOException if a file is missing or unusable
+     */
+    public static void checkOnHost(ConfigValues values, boolean primary) throws IOException {
+        VaultSettings settings = VaultSettings.read(values, primary, System.getenv());
+        if (settings.address().startsWith("https://")) {
+            var _ = VaultTls.sockets(settings.tls());
+        }
+        if (settings.auth() != null) {
+            var _ = settings.auth().loginData();
+        }
     }
 
     @Override

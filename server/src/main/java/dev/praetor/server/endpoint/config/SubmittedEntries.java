@@ -15,7 +15,7 @@ import java.util.ServiceLoader;
  * The checks that apply only to entries that clients write. Replicated, restored and logged entries skip them, because
  * other releases may have accepted those.
  */
-final class SubmittedEntries {
+public final class SubmittedEntries {
 
     private SubmittedEntries() {}
 
@@ -27,7 +27,7 @@ final class SubmittedEntries {
     }
 
     /** Returns why a client may not write an entry, or an empty string. */
-    static String error(ConfigEntry entry) {
+    public static String error(ConfigEntry entry) {
         String error = entry instanceof ServiceConfigEntry ? ServicePolicy.error(entry.meta()) : "";
         return error.isEmpty() ? proxySettingsError(entry) : error;
     }

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Chooses the failover targets of a query that found no local instances (semantics.md row 9.5). Pure. */
-final class FailoverPlan {
+public final class FailoverPlan {
 
     /** The maximum number of targets per execution. */
-    private static final int MAX_TARGETS = 100;
+    public static final int MAX_TARGETS = 100;
 
     private FailoverPlan() {}
 

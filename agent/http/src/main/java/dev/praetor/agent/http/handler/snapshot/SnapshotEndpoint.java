@@ -82,9 +82,14 @@ public final class SnapshotEndpoint implements Handler {
                                 .skippingUnknown(skipUnknown)
                                 .from(parameters.caller(request).client()),
                         request.bodyStream())
-                .map(restored -> skipUnknown
-                        ? Response.json(JsonWriter.encode(restored.skipped(), Codecs.list(SkippedDataCodec.INSTANCE)))
-                        : new Response(200, NO_TYPE, List.of(), Body.EMPTY));
+                .map(restored -> response(restored, skipUnknown));
+    }
+
+    private static Response response(SnapshotService.Restored restored, boolean listSkipped) {
+        Response response = listSkipped
+                ? Response.json(JsonWriter.encode(restored.skipped(), Codecs.list(SkippedDataCodec.INSTANCE)))
+                : new Response(200, NO_TYPE, List.of(), Body.EMPTY);
+        return restored.warning().isEmpty() ? response : response.with("X-Praetor-Warning", restored.warning());
     }
 
     private SnapshotRequest request(Request request, int operation) {
