@@ -38,11 +38,20 @@ final class ConsulCalls {
      */
     Reply<byte[]> call(
             String method, byte[] body, CallKind kind, @Nullable QueryOptions options, @Nullable CallOrigin origin) {
-        ServerAddress server = leader.serverFor(kind, origin);
+        ServerAddress server = serverFor(method, kind, origin);
         Reply<byte[]> response = CallOrigin.isInsecureMethod(method)
                 ? callInsecure(server, method, body)
                 : client.call(server, method, body, times.of(options));
         return response.otherwise(cause -> Reply.failed(failure(server, kind, cause)));
+    }
+
+    /** Token lookups prefer the leader, because a follower may lack a new token and agents cache that result. */
+    ServerAddress serverFor(String method, CallKind kind, @Nullable CallOrigin origin) {
+        try {
+            return leader.serverFor(method.startsWith("ACL.") ? CallKind.READ : kind, origin);
+        } catch (TryAgainException noLeader) {
+            return leader.serverFor(kind, origin);
+        }
     }
 
     private Reply<byte[]> callInsecure(ServerAddress server, String method, byte[] body) {

@@ -267,6 +267,22 @@ final class RelayedFleetTest {
     }
 
     @Test
+    void looksUpTokensOnTheLeaderIfThereIsOne() {
+        ConsulCalls calls = new ConsulCalls(consul, leader, times);
+        for (String server : List.of("c1", "c2", "c3")) {
+            named.replaceAll((_, _) -> server);
+            staleServers();
+            assertThat(calls.serverFor("ACL.TokenRead", CallKind.STALE_READ, null)
+                            .nodeName())
+                    .isEqualTo(server);
+        }
+        named.keySet().retainAll(List.of("c2"));
+        staleServers();
+        assertThat(calls.serverFor("ACL.TokenRead", CallKind.STALE_READ, null).nodeName())
+                .isEqualTo("c2");
+    }
+
+    @Test
     void limitsTheConnectionsOfCertificateRequests() {
         ConsulCalls calls = new ConsulCalls(consul, leader, times);
         Runnable sign = () -> calls.call("AutoEncrypt.Sign", new byte[0], CallKind.WRITE, null, null)
