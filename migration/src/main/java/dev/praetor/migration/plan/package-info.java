@@ -278,7 +278,8 @@
  * <h2>Assumptions</h2>
  *
  * <ul>
- *   <li>Consul's Raft library follows the rules above. The preflight allows only a tested release.
+ *   <li>Consul's Raft library follows the rules above. The preflight rejects releases before 1.15, and warns about
+ *       those after 1.22.
  *   <li>The two guarantees need servers that keep their disks, and an operator who neither removes a seal nor forces a
  *       resolution. Otherwise only those of "Manual recovery" hold.
  *   <li>The inspection sees only servers in the LAN pool. A cluster that was bootstrapped again, or restored from

@@ -3,6 +3,7 @@ package dev.praetor.migration.preflight;
 import dev.praetor.model.catalog.LocalityCodec;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.doctor.Finding;
+import dev.praetor.model.migration.ConsulRelease;
 import dev.praetor.model.migration.ServerRegistrations;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.stream.Collectors;
 
 /** The checks that need the operator's attention but do not prevent a takeover. */
 public final class Warnings {
+    /** Earlier servers do not refresh their own config entry streams when they install a snapshot. */
+    private static final ConsulRelease REFRESHES_STREAMS = new ConsulRelease(1, 18);
+
     private Warnings() {}
 
     /** Names the Consul servers among the nodes that own sessions. */
@@ -104,7 +108,20 @@ public final class Warnings {
                     "Dataplanes on " + Names.join(agentless) + " dial Consul's servers",
                     "Add the new servers to the dataplanes' server addresses"));
         }
+        if (!agentless.isEmpty() && agents.stream().anyMatch(Warnings::keepsStreamsAcrossRestores)) {
+            found.add(Finding.warn(
+                    "addresses",
+                    "Servers before Consul " + REFRESHES_STREAMS + " will not send them changed routes and intentions",
+                    "Move the dataplanes right after the takeover, and restart Consul's servers if you go back"));
+        }
         return combine(found, Finding.ok("addresses", "No peer or dataplane dials Consul's servers"));
+    }
+
+    private static boolean keepsStreamsAcrossRestores(LanAgent agent) {
+        return agent.isConsulServer()
+                && agent.release()
+                        .filter(release -> release.isBefore(REFRESHES_STREAMS))
+                        .isPresent();
     }
 
     private static Finding combine(List<Finding> warnings, Finding otherwise) {

@@ -12,6 +12,7 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.NamedPortsFallback;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ final class ConsulCalls {
     private final Semaphore insecureCalls = new Semaphore(MAX_INSECURE_CALLS);
 
     ConsulCalls(CallClient client, ConsulLeader leader, CallTimes times) {
-        this.client = client;
+        this.client = new NamedPortsFallback(client);
         this.leader = leader;
         this.times = times;
     }

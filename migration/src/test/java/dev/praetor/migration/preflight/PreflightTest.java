@@ -165,6 +165,16 @@ final class PreflightTest {
     }
 
     @Test
+    void warnsAboutDataplanesOnServersThatKeepStaleStreams() {
+        List<LanAgent> old = List.of(agent("c1", "consul", "1.17.3:abc", MemberStatus.ALIVE));
+
+        assertThat(Warnings.addresses(old, List.of(), Set.of("pod")).message()).contains("before Consul 1.18");
+        assertThat(Warnings.addresses(List.of(LEADER), List.of(), Set.of("pod")).message())
+                .doesNotContain("1.18");
+        assertThat(Warnings.addresses(old, List.of(), Set.of()).level()).isEqualTo("ok");
+    }
+
+    @Test
     void shortensLongLists() {
         List<String> services =
                 IntStream.range(0, 1000).mapToObj(number -> "s" + number).toList();

@@ -55,6 +55,8 @@ public enum ErrorCode {
     INVALID_REQUEST(JoinErrors.INVALID + "*", "Invalid OIDC login request: *"),
     CONFLICT(JoinErrors.CONFLICT + "*", RecoveryPlan.CONFLICT + "*", MigrationStatus.CONFLICT + "*"),
     CHECK_WITHOUT_TTL("CheckID \"*"),
+    /** Consul 1.22 rejects a service that repeats its default port in {@code Port}. */
+    PORT_BESIDE_PORTS("1 error occurred:\n\t* Cannot set both Port and Ports*"),
     QUERY_NOT_FOUND("Query not found"),
     INTENTION_NOT_FOUND("Intention not found"),
     INVALID_INTENTION_ID(

@@ -16,7 +16,7 @@ public final class PeerClient {
     private final DecodedResponseCache replies = new DecodedResponseCache();
 
     public PeerClient(CallClient client) {
-        this.client = client;
+        this.client = new NamedPortsFallback(client);
     }
 
     /** Sends an RPC without retrying. Fails like {@link CallClient#call}, or if the response cannot be decoded. */

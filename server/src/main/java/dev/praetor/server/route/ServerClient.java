@@ -53,7 +53,7 @@ public final class ServerClient {
     private final DecodedResponseCache replies = new DecodedResponseCache();
 
     public ServerClient(CallClient client, Destination destination) {
-        this.client = client;
+        this.client = new NamedPortsFallback(client);
         this.destination = destination;
     }
 
