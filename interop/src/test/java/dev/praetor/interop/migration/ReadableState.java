@@ -42,8 +42,15 @@ final class ReadableState {
             ".*\\b" + Probes.BUSY + "-.*",
             "/v1/(operator/usage|internal/ui/catalog-overview) .*",
             ".*\\[" + KeyWriters.PREFIX + "]\\.InstanceCount",
-            // The peering's stream is a new one.
+            // The peering's stream is a new one, on which the imported instance is written again.
             ".*\\.StreamStatus\\.Last.*",
+            ".*(peer=other|/ui/nodes) \\[db-node.*ModifyIndex",
+            // These describe the response: the server that sent it, and its query index.
+            ".*\\.ResolvedByAgent|/v1/internal/federation-state/dc1 \\.Index",
+            // Snapshots omit the services of gateways, so both products derive them again.
+            "/v1/catalog/gateway-services/.*(Create|Modify)Index",
+            // Consul removes duplicates by ID, which only legacy intentions have, and so lists just the first.
+            "/v1/internal/ui/gateway-intentions/ingress \\[ #2].*",
             // The takeover changes and restores the addresses of Consul's servers, for the peer.
             ".*\\[dc1-consul\\d.*ModifyIndex");
 
@@ -144,7 +151,8 @@ final class ReadableState {
     /** Names each value by its path. List elements are named by their identity, so that new ones shift no others. */
     private static void flatten(String name, JsonNode value, Map<String, String> values) {
         if (value.isEmpty()) {
-            values.put(name, value.toString());
+            // A Consul client agent shows null instead of {} here if the response comes from Praetor.
+            values.put(name, value.isNull() && name.endsWith(".ServiceMeta") ? "{}" : value.toString());
         } else if (value.isObject()) {
             value.properties().forEach(field -> flatten(name + "." + field.getKey(), field.getValue(), values));
         } else {
