@@ -236,6 +236,11 @@ final class ClusterEffects implements Effects {
         }
 
         @Override
+        public void requireRoom() throws IOException {
+            copyCheck.requireRoom();
+        }
+
+        @Override
         public Download download(ConsulServerLog server) throws IOException {
             return consul.snapshot(membership.locate(server), token);
         }

@@ -23,6 +23,9 @@ final class ClusterLogEffects implements LogEffects {
     /** The parts of the other effects that this class needs. */
     interface Sources extends LeaderGuard.Queries {
         Download download(ConsulServerLog server) throws IOException;
+
+        /** Throws if the current state leaves too little of the quota. */
+        void requireRoom() throws IOException;
     }
 
     @FunctionalInterface
@@ -95,7 +98,8 @@ final class ClusterLogEffects implements LogEffects {
     }
 
     @Override
-    public long checkReplica() {
+    public long checkReplica() throws IOException {
+        sources.requireRoom();
         return replica.appliedIndex();
     }
 

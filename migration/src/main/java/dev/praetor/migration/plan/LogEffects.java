@@ -36,9 +36,9 @@ public interface LogEffects {
     void awaitStandbys() throws IOException;
 
     /**
-     * Repeats the checks of a copy on the replica, and returns its index, or 0 if it is not valid.
+     * Returns the replica's index, or 0 if it is not valid. It runs during the pause, and takes constant time.
      *
-     * @throws IOException if Praetor cannot take over this state
+     * @throws IOException if the replica has grown too close to the quota
      */
     long checkReplica() throws IOException;
 }

@@ -220,7 +220,6 @@ final class LogMethod {
 
     private void endRound(int round, long millis) {
         if (move.allows(millis) && (millis <= SHORT_ROUND || round >= MAX_ROUNDS)) {
-            // The check is incremental, so running it now keeps it short during the pause.
             check(outcomes.ready(), this::copyAgain);
         } else if (round < MAX_ROUNDS) {
             catchUp(round + 1);

@@ -54,6 +54,15 @@ public final class CopyCheck {
         }
     }
 
+    /** Checks only the quota, in constant time. That suffices after a replay, which adds no unusable object. */
+    public void requireRoom() throws IOException {
+        Optional<String> refusal =
+                Preflight.refusal(List.of(quota(context.consensus().snapshot().heapBytes())));
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
+    }
+
     /**
      * Returns the error for a failed restore. If the state did not fit, its size is still unknown, so this measures
      * another snapshot to name the heap that is needed.

@@ -1,8 +1,10 @@
 package dev.praetor.migration.replay;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequestCodec;
+import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.acl.ACLTokenBatchSetRequestCodec;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
@@ -30,6 +32,7 @@ import dev.praetor.model.txn.TxnRequestCodec;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.server.stored.StoredObjects;
 import dev.praetor.state.catalog.CatalogLimits;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -39,7 +42,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Translates the entries of Consul's log into the writes that a standby replays. Pure and thread-safe. */
+/**
+ * Translates the entries of Consul's log into the writes that a standby replays. Pure and thread-safe.
+ *
+ * <p>A takeover checks the stored objects of each copy, which takes too long to repeat during the pause. So no object
+ * that would fail that check may be translated. It then forces a new copy, whose check names it.
+ */
 final class LogTranslator {
     /** Lets older servers skip a command. It says nothing about the command's effect on the servers that know it. */
     private static final int IGNORE_UNKNOWN_FLAG = 128;
@@ -130,7 +138,7 @@ final class LogTranslator {
                 require(decode(CARequestCodec.INSTANCE).op().equals("increment-provider-serial"), "a change of the CA");
                 write.caSerial(true);
             }
-            case TOKEN_SET -> write.setTokens(decode(ACLTokenBatchSetRequestCodec.INSTANCE));
+            case TOKEN_SET -> write.setTokens(tokens(decode(ACLTokenBatchSetRequestCodec.INSTANCE)));
             case TOKEN_DELETE -> write.deleteTokens(decode(ACLTokenBatchDeleteRequestCodec.INSTANCE));
             case FEDERATION_STATE -> write.federation(federation(decode(FederationStateRequestCodec.INSTANCE)));
             case SYSTEM_METADATA -> write.metadata(metadata(decode(SystemMetadataRequestCodec.INSTANCE)));
@@ -167,7 +175,13 @@ final class LogTranslator {
                         && CatalogLimits.requestChecks(request).stream()
                                 .allMatch(check -> check.peerName().equals(peer)),
                 "several peer names");
+        requireUsable(request.service() == null || StoredObjects.isUsable(request.service()));
         return RegisterRequestBuilder.from(request).writeRequest(NO_TOKEN).build();
+    }
+
+    private ACLTokenBatchSetRequest tokens(ACLTokenBatchSetRequest request) throws UntranslatedException {
+        requireUsable(Lists.orEmpty(request.tokens()).stream().allMatch(StoredObjects::isUsable));
+        return request;
     }
 
     private KVSRequest key(KVSRequest request) throws UntranslatedException {
@@ -206,6 +220,8 @@ final class LogTranslator {
         for (TxnOp operation : Objects.requireNonNullElse(request.ops(), List.<TxnOp>of())) {
             if (operation.kv() == null || !KEY_READS.contains(operation.kv().verb())) {
                 requireOperation(isKnown(operation));
+                requireUsable(operation.service() == null
+                        || StoredObjects.isUsable(operation.service().service()));
                 operations.add(operation);
             }
         }
@@ -240,6 +256,10 @@ final class LogTranslator {
 
     private void requireOperation(boolean known) throws UntranslatedException {
         require(known, "an unknown operation");
+    }
+
+    private void requireUsable(boolean usable) throws UntranslatedException {
+        require(usable, "an object that Praetor cannot use");
     }
 
     private void require(boolean supported, String otherwise) throws UntranslatedException {

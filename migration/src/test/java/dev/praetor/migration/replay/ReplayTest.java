@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.acl.ACLTemplatedPolicy;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.acl.ACLTokenBatchSetRequestCodec;
+import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.HealthCheckDefinitionBuilder;
@@ -363,6 +368,18 @@ final class ReplayTest {
                 .isInstanceOfSatisfying(
                         UntranslatedException.class,
                         failure -> assertThat(failure.command()).isEqualTo(name));
+    }
+
+    @Test
+    void doesNotTranslateATokenThatTheCheckOfACopyWouldRefuse() {
+        ACLToken token = new ACLTokenBuilder()
+                .templatedPolicies(List.of(new ACLTemplatedPolicy("", "builtin/new", null, null)))
+                .build();
+        var request = new ACLTokenBatchSetRequest(List.of(token), false, false, false, false);
+
+        assertThatThrownBy(
+                        () -> LogTranslator.translate(command(9, 17, request, ACLTokenBatchSetRequestCodec.INSTANCE)))
+                .hasMessageContaining("ACLTokenSet with an object that Praetor cannot use");
     }
 
     @Test

@@ -43,6 +43,10 @@ public final class Problems {
         warnings.add(subject, reason, fix);
     }
 
+    boolean blocks() {
+        return blocking.count > 0;
+    }
+
     int count() {
         return blocking.count + warnings.count;
     }

@@ -1,6 +1,8 @@
 package dev.praetor.server.stored;
 
 import dev.praetor.base.memory.MemoryLimitException;
+import dev.praetor.model.acl.ACLToken;
+import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.feature.Feature;
@@ -10,6 +12,7 @@ import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.modules.StateModules;
@@ -69,6 +72,20 @@ public final class StoredObjects {
     /** @param host null if unknown, in which case the files that the CA needs are only reported */
     public StoredObjects(@Nullable Host host) {
         this.host = host;
+    }
+
+    /** Returns whether {@link #check} would let a state with this token pass. */
+    public static boolean isUsable(ACLToken token) {
+        Problems problems = new Problems();
+        attempt("token", problems, () -> AclObjects.token(token, problems));
+        return !problems.blocks();
+    }
+
+    /** Returns whether {@link #check} would let a state with this service instance pass. */
+    public static boolean isUsable(NodeService service) {
+        Problems problems = new Problems();
+        attempt("service", problems, () -> MeshObjects.instance(new ServiceInstance("", service), problems));
+        return !problems.blocks();
     }
 
     /** Checks a state. It stays unchanged. */
