@@ -43,6 +43,12 @@ final class RestoredByConsulTest {
                     expected.replaceAll((_, response) -> ConsulSnapshotsTest.withoutVirtualIps(response));
                     found.replaceAll((_, response) -> ConsulSnapshotsTest.withoutVirtualIps(response));
                 }
+                // Praetor saves a bound gateway without its services, so Consul writes them again.
+                for (Map<String, @Nullable Object> responses : List.of(expected, found)) {
+                    if (responses.get("/v1/config/bound-api-gateway") instanceof List<?> gateways) {
+                        gateways.forEach(gateway -> ((Map<?, ?>) gateway).remove("ModifyIndex"));
+                    }
+                }
                 for (String path : paths) {
                     assertThat(found.get(path)).as("%s %s", release, path).isEqualTo(expected.get(path));
                 }

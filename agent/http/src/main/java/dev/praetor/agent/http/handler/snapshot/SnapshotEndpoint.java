@@ -50,6 +50,7 @@ public final class SnapshotEndpoint implements Handler {
                 .query(DATACENTER, SKIP_UNKNOWN)
                 .body(byte[].class)
                 .returns(SkippedData[].class)
+                .produces(NO_TYPE)
                 .streamsBody()
                 .handler(new SnapshotEndpoint(api, snapshots));
     }
