@@ -3,7 +3,11 @@ package dev.praetor.interop.migration;
 import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -57,17 +61,18 @@ final class Contenders {
         via.send("DELETE", free, "");
     }
 
-    private void increment(Machine via) {
+    private void increment(Machine via) throws IOException {
         int acknowledged = increments.get();
-        HttpResponse<String> read = via.send("GET", COUNTER + "?raw&consistent", "");
+        HttpResponse<String> read = via.send("GET", COUNTER + "?consistent", "");
         if (read.statusCode() != 200) {
             assertThat(read.statusCode()).isNotEqualTo(404);
             return;
         }
-        int value = Integer.parseInt(read.body());
+        JsonNode entry = new ObjectMapper().readTree(read.body()).required(0);
+        int value = Integer.parseInt(new String(entry.required("Value").binaryValue(), StandardCharsets.US_ASCII));
         assertThat(value).as("the counter").isBetween(acknowledged, attempts.get());
         attempts.incrementAndGet();
-        String index = read.headers().firstValue("X-Consul-Index").orElseThrow();
+        String index = entry.required("ModifyIndex").asText();
         if (via.send("PUT", COUNTER + "?cas=" + index, String.valueOf(value + 1))
                 .body()
                 .strip()

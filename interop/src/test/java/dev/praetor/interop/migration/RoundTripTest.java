@@ -47,8 +47,8 @@ final class RoundTripTest {
                 streams.verify(stage);
                 gateway.verify(stage);
                 peering.verify(stage);
-                contenders.verify(stage);
                 probes.verify(stage);
+                contenders.verify(stage);
             };
 
             state.assertUnchangedBy(() -> {
