@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -26,9 +27,14 @@ import java.util.function.Function;
  *
  * @param leaf the gateway's own certificate
  * @param overrides the certificates of routes by host name, where {@code *} stands for all other names
+ * @param shielded the host names of routes without a certificate, which a wildcard override must not capture
  */
 record ApiCertificates(
-        ListenerTls config, String protocol, Input.Leaf leaf, Map<String, GatewayTLSSDSConfig> overrides) {
+        ListenerTls config,
+        String protocol,
+        Input.Leaf leaf,
+        Map<String, GatewayTLSSDSConfig> overrides,
+        List<String> shielded) {
 
     static final String ANY_HOST = "*";
 
@@ -65,24 +71,45 @@ record ApiCertificates(
      */
     List<Message> filterChains(Reader reader, Function<String, Message> chain) {
         ServerTls tls = new ServerTls(config.limits(), protocol);
+        Map<String, Choice> own =
+                config.usesSds() ? Map.of(ANY_HOST, external(tls, config.sds())) : listenerChoices(reader, tls);
+        Map<String, Choice> byHost = new LinkedHashMap<>();
+        overrides.forEach((host, sds) -> byHost.put(host, external(tls, sds)));
+        shielded.forEach(host -> byHost.put(host, match(own, host)));
+        if (!overrides.containsKey(ANY_HOST)) {
+            own.forEach(byHost::putIfAbsent);
+        }
+        Choice fallback = Objects.requireNonNull(byHost.remove(ANY_HOST));
+        Map<Choice, List<String>> hosts = new LinkedHashMap<>();
+        byHost.forEach((host, choice) -> hosts.computeIfAbsent(choice, _ -> new ArrayList<>()).add(host));
         List<Message> chains = new ArrayList<>();
-        Map<GatewayTLSSDSConfig, List<String>> named = new LinkedHashMap<>();
-        overrides.forEach((host, sds) -> {
-            if (!host.equals(ANY_HOST)) {
-                named.computeIfAbsent(sds, _ -> new ArrayList<>()).add(host);
-            }
-        });
-        named.forEach((sds, hosts) -> chains.add(SniListeners.matching(hosts, external(tls, sds, chain))));
-        GatewayTLSSDSConfig fallback = overrides.getOrDefault(ANY_HOST, config.usesSds() ? config.sds() : null);
-        chains.addAll(fallback == null ? listenerChains(reader, tls, chain) : List.of(external(tls, fallback, chain)));
+        hosts.forEach((choice, names) -> chains.add(SniListeners.matching(names, choice.secure(chain))));
+        chains.add(fallback.secure(chain));
         return chains;
     }
 
-    private static Message external(ServerTls tls, GatewayTLSSDSConfig sds, Function<String, Message> chain) {
-        return chain.apply(sds.certResource()).with("transport_socket", tls.external(sds));
+    /** A certificate, as the name of its metrics and its transport socket. */
+    private record Choice(String name, Message socket) {
+        Message secure(Function<String, Message> chain) {
+            return chain.apply(name).with("transport_socket", socket);
+        }
     }
 
-    private List<Message> listenerChains(Reader reader, ServerTls tls, Function<String, Message> chain) {
+    /** Chooses as Envoy does: the exact name, then the longest wildcard, then the default. */
+    private static Choice match(Map<String, Choice> choices, String host) {
+        Choice found = choices.get(host);
+        for (int dot = host.indexOf('.'); found == null && dot >= 0; dot = host.indexOf('.', dot + 1)) {
+            found = choices.get(ANY_HOST + host.substring(dot));
+        }
+        return found == null ? Objects.requireNonNull(choices.get(ANY_HOST)) : found;
+    }
+
+    private static Choice external(ServerTls tls, GatewayTLSSDSConfig sds) {
+        return new Choice(sds.certResource(), tls.external(sds));
+    }
+
+    /** Returns the listener's own certificates by host name, including one for {@link #ANY_HOST}. */
+    private Map<String, Choice> listenerChoices(Reader reader, ServerTls tls) {
         List<InlineCertificateConfigEntry> inline = new ArrayList<>();
         List<String> files = new ArrayList<>();
         config.certificates().stream()
@@ -96,8 +123,7 @@ record ApiCertificates(
                     }
                 });
         if (inline.size() == 1 && files.isEmpty()) {
-            return List.of(
-                    chain.apply(inline.getFirst().name()).with("transport_socket", tls.inline(inline.getFirst())));
+            return Map.of(ANY_HOST, new Choice(inline.getFirst().name(), tls.inline(inline.getFirst())));
         }
         List<InlineCertificate> parsed =
                 inline.stream().map(InlineCertificate::parse).toList();
@@ -108,20 +134,19 @@ record ApiCertificates(
                     .forEach(host ->
                             byHost.merge(host, certificate, BinaryOperator.maxBy(InlineCertificate.PREFERENCE)));
         }
-        List<Message> chains = new ArrayList<>();
+        Map<String, Choice> choices = new LinkedHashMap<>();
         for (InlineCertificate certificate : parsed) {
-            List<String> hosts = certificate.hosts().stream()
-                    .filter(host -> certificate.equals(byHost.get(host)) && !overrides.containsKey(host))
-                    .toList();
-            if (!hosts.isEmpty()) {
-                chains.add(SniListeners.matching(
-                                hosts, chain.apply(certificate.entry().name()))
-                        .with("transport_socket", tls.inline(certificate.entry())));
-            }
+            Choice choice = new Choice(certificate.entry().name(), tls.inline(certificate.entry()));
+            certificate.hosts().stream()
+                    .filter(host -> certificate.equals(byHost.get(host)))
+                    .forEach(host -> choices.put(host, choice));
         }
-        chains.add(chain.apply(files.size() == 1 ? files.getFirst() : "default")
-                .with("transport_socket", files.isEmpty() ? tls.leaf(reader, leaf) : tls.secrets(files)));
-        return chains;
+        choices.put(
+                ANY_HOST,
+                new Choice(
+                        files.size() == 1 ? files.getFirst() : "default",
+                        files.isEmpty() ? tls.leaf(reader, leaf) : tls.secrets(files)));
+        return choices;
     }
 
     private static Optional<ConfigEntry> read(Reader reader, ResourceReference reference) {

@@ -191,6 +191,13 @@ public final class ApiGateway {
             hosts.forEach(host -> certificates.put(host, merged));
         }
 
+        /** Is empty without a wildcard override, so that a new route usually leaves the listener unchanged. */
+        private List<String> shieldedHosts() {
+            return certificates.keySet().stream().anyMatch(host -> host.startsWith(ApiCertificates.ANY_HOST))
+                    ? hostNames.stream().filter(host -> !certificates.containsKey(host)).toList()
+                    : List.of();
+        }
+
         private Body body(String tcpService) {
             Input.Leaf leaf = tls.enabled() && !tls.usesSds()
                     ? new Input.Leaf(gateway.name(), LeafNames.ofApiGateway(gateway, hostNames))
@@ -200,7 +207,7 @@ public final class ApiGateway {
                     ServiceConfigEntry.MAX_REQUEST_HEADERS_KB);
             return new Body(
                     listener.port(),
-                    new ApiCertificates(tls, listener.protocol(), leaf, certificates),
+                    new ApiCertificates(tls, listener.protocol(), leaf, certificates, shieldedHosts()),
                     tcpService,
                     EdgeFilters.of(gateway),
                     serverHeader.managerFields().withIf(headerLimit > 0, "max_request_headers_kb", headerLimit));

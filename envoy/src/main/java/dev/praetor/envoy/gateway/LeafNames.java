@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Chooses the DNS names of a gateway's own certificate. */
@@ -15,6 +16,11 @@ final class LeafNames {
 
     /** Keeps the signing request below the CA's limit. */
     private static final int MAX_CHARACTERS = 32_000;
+
+    private static final String LABEL = "[a-z0-9]([a-z0-9-]*[a-z0-9])?";
+
+    /** Routes may have other names, such as those with a port or an underscore, but Vault does not sign them. */
+    private static final Pattern CERTIFIABLE = Pattern.compile("(\\*\\.)?(" + LABEL + "\\.)*" + LABEL);
 
     private LeafNames() {}
 
@@ -31,7 +37,8 @@ final class LeafNames {
         Set<String> names = new LinkedHashSet<>(wildcards(gateway, Proxy.API_GATEWAY));
         List<String> domains = domains(gateway);
         int characters = 0;
-        for (String host : hosts) {
+        for (String given : hosts) {
+            String host = given.endsWith(".") ? given.substring(0, given.length() - 1) : given;
             characters += host.length() + 4;
             if (characters > MAX_CHARACTERS) {
                 gateway.manifest()
@@ -44,8 +51,12 @@ final class LeafNames {
                     || domains.stream().anyMatch(domain -> LeafRequest.mayNameAServer(host, domain))) {
                 gateway.manifest()
                         .warn("the gateway's certificate omits " + GoQuote.quote(host) + ", which may name a server");
-            } else if (!host.equals("*")) {
+            } else if (LeafRequest.isHostName(host) && CERTIFIABLE.matcher(host).matches()) {
                 names.add(host);
+            } else if (!host.equals(ApiCertificates.ANY_HOST)) {
+                gateway.manifest()
+                        .warn("the gateway's certificate omits " + GoQuote.quote(given)
+                                + ", which is not a valid host name for a certificate");
             }
         }
         return List.copyOf(names);

@@ -155,6 +155,44 @@ class GatewayTest {
         assertThat(gateway.problems()).singleElement().asString().contains("omits \"server.dc1.consul\"");
     }
 
+    @Test
+    void itsOwnCertificateHasOnlyNamesThatEveryCaSigns() {
+        Scenario scenario = scenario(
+                        API.replace("'Listeners'", "'TLS': {'Enabled': true}, 'Listeners'"),
+                        route("r", "{'Services': [{'Name': 'a'}]}")
+                                .replace("'Rules'", "'Hostnames': ['shop.example.', 'a_b.example', 'c:80'], 'Rules'"))
+                .override(
+                        new Input.Leaf(
+                                "gw", List.of("*.api-gateway.consul", "*.api-gateway.dc1.consul", "shop.example")),
+                        () -> new LeafCertificate("with hosts", "key"));
+        ProxyResources gateway = new ProxyResources(scenario, "gw");
+
+        assertThat(gateway.tree(LISTENER, "http").toString()).contains("with hosts");
+        assertThat(gateway.problems().toString()).contains("omits \"a_b.example\"", "omits \"c:80\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"'' | [shop.example]=shared null=own", "*.example | [*.example]=own [shop.example]=shared null=shared"})
+    void theCertificateOfARouteWithoutHostNamesLeavesOtherRoutesAlone(String listenerHost, String expected) {
+        ProxyResources gateway = new ProxyResources(
+                scenario(
+                        API.replace(
+                                "'Port': 80,",
+                                "'Port': 80, 'Hostname': '" + listenerHost
+                                        + "', 'TLS': {'SDS': {'ClusterName': 'vault', 'CertResource': 'shared'}},"),
+                        route("any", "{'Services': [{'Name': 'a', 'TLS': {'SDS': {'CertResource': 'own'}}}]}"),
+                        route("shop", "{'Services': [{'Name': 'b'}]}")
+                                .replace("'Rules'", "'Hostnames': ['shop.example'], 'Rules'")),
+                "gw");
+
+        assertThat(gateway.tree(LISTENER, "http").messages("filter_chains"))
+                .map(chain -> chain.get("filter_chain_match.server_names")
+                        + (chain.toString().contains("name=own") ? "=own" : "=shared"))
+                .containsExactly(expected.split(" "));
+    }
+
     private static String routeWithCertificate(String name, String host, String resource) {
         return route(
                         name,
