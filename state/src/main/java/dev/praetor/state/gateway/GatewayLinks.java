@@ -101,6 +101,11 @@ public final class GatewayLinks {
                 .toList();
     }
 
+    /** Returns whether an ingress or terminating gateway has this name. */
+    static boolean hasEntry(StateReader state, String gateway) {
+        return KINDS.stream().anyMatch(kind -> FindEntries.get(state, kind, gateway) != null);
+    }
+
     /** Wildcards multiply gateways and listeners by services. */
     static Budget readBudget() {
         return Budget.of(

@@ -24,6 +24,7 @@ import dev.praetor.server.TestServer;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.FindEntries;
 import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.gateway.ListGatewayServices;
 import dev.praetor.state.table.StateReader;
 import java.time.Duration;
 import java.time.Instant;
@@ -148,6 +149,24 @@ class ApiGatewayControllerTest {
         assertThat(boundRoutes()).containsExactly("rpc", "web");
         assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.PROXY_OPTIONS))
                 .isTrue();
+    }
+
+    @Test
+    void aTerminatingGatewayDoesNotGetTheServicesOfAnApiGatewayWithItsName() {
+        gateway(Map.of("Protocol", "tcp"));
+        tcpRoute("db");
+        assertThat(linkedServices()).containsExactly("db");
+
+        write("terminating-gateway", "edge", Map.of("Services", List.of(Map.of("Name", "billing"))));
+
+        assertThat(linkedServices()).containsExactly("billing");
+    }
+
+    private List<String> linkedServices() {
+        server.advance(Duration.ZERO);
+        return new ListGatewayServices("edge").run(server.node.consensus().snapshot()).value().stream()
+                .map(link -> link.service().name())
+                .toList();
     }
 
     /** Otherwise the status would change the index between a client's read and its check-and-set. */
