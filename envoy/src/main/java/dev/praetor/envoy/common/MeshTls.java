@@ -1,5 +1,6 @@
 package dev.praetor.envoy.common;
 
+import dev.praetor.base.Lists;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.LeafCertificate;
 import dev.praetor.envoy.input.PeerBundle;
@@ -31,6 +32,7 @@ public record MeshTls(String service, boolean sds) {
     public static final MeshTls MESH_GATEWAY = new MeshTls("", false);
 
     private static final String TLS_PACKAGE = "envoy.extensions.transport_sockets.tls.v3.";
+    private static final String TLS_1_3 = "TLSv1_3";
     private static final String LEAF_SECRET = "praetor-leaf";
     private static final String ROOTS_SECRET = "praetor-roots";
 
@@ -53,12 +55,26 @@ public record MeshTls(String service, boolean sds) {
         MeshDirectionalTLSConfig limits = MeshEntry.read(reader)
                 .map(MeshConfigEntry::tls)
                 .map(MeshTLSConfig::outgoing)
+                .map(MeshTls::forClient)
                 .orElse(null);
         List<Message> matchers =
                 spiffeIds.stream().map(id -> Message.of("exact", id)).toList();
         return socket(Message.any(TLS_PACKAGE + "UpstreamTlsContext")
                 .with("common_tls_context", context(reader, limits, matchers, trust))
                 .with("sni", sni));
+    }
+
+    /**
+     * By default, Envoy as a client offers at most TLS 1.2. Every handshake would then fail if the minimum is 1.3, or if
+     * the curves lack that of the certificates, and post-quantum curves would go unused.
+     */
+    private static MeshDirectionalTLSConfig forClient(MeshDirectionalTLSConfig limits) {
+        boolean unset =
+                limits.tlsMaxVersion().isEmpty() || limits.tlsMaxVersion().equals("TLS_AUTO");
+        return unset && (limits.tlsMinVersion().equals(TLS_1_3) || limits.ecdhCurves() != null)
+                ? new MeshDirectionalTLSConfig(
+                        limits.tlsMinVersion(), TLS_1_3, limits.cipherSuites(), limits.ecdhCurves())
+                : limits;
     }
 
     /**
@@ -152,7 +168,10 @@ public record MeshTls(String service, boolean sds) {
         List<String> suites = Objects.requireNonNullElse(limits.cipherSuites(), List.of());
         return Message.of("tls_minimum_protocol_version", version(limits.tlsMinVersion()))
                 .with("tls_maximum_protocol_version", version(limits.tlsMaxVersion()))
-                .with("ecdh_curves", limits.ecdhCurves())
+                // Envoy rejects a repeated curve.
+                .with(
+                        "ecdh_curves",
+                        Lists.orEmpty(limits.ecdhCurves()).stream().distinct().toList())
                 .with("cipher_suites", suites.stream().map(MeshTls::openSslName).toList());
     }
 

@@ -81,7 +81,8 @@ record ApiCertificates(
         }
         Choice fallback = Objects.requireNonNull(byHost.remove(ANY_HOST));
         Map<Choice, List<String>> hosts = new LinkedHashMap<>();
-        byHost.forEach((host, choice) -> hosts.computeIfAbsent(choice, _ -> new ArrayList<>()).add(host));
+        byHost.forEach((host, choice) ->
+                hosts.computeIfAbsent(choice, _ -> new ArrayList<>()).add(host));
         List<Message> chains = new ArrayList<>();
         hosts.forEach((choice, names) -> chains.add(SniListeners.matching(names, choice.secure(chain))));
         chains.add(fallback.secure(chain));

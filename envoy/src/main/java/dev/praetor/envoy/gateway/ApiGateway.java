@@ -194,7 +194,9 @@ public final class ApiGateway {
         /** Is empty without a wildcard override, so that a new route usually leaves the listener unchanged. */
         private List<String> shieldedHosts() {
             return certificates.keySet().stream().anyMatch(host -> host.startsWith(ApiCertificates.ANY_HOST))
-                    ? hostNames.stream().filter(host -> !certificates.containsKey(host)).toList()
+                    ? hostNames.stream()
+                            .filter(host -> !certificates.containsKey(host))
+                            .toList()
                     : List.of();
         }
 

@@ -174,7 +174,10 @@ class GatewayTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"'' | [shop.example]=shared null=own", "*.example | [*.example]=own [shop.example]=shared null=shared"})
+            value = {
+                "'' | [shop.example]=shared null=own",
+                "*.example | [*.example]=own [shop.example]=shared null=shared"
+            })
     void theCertificateOfARouteWithoutHostNamesLeavesOtherRoutesAlone(String listenerHost, String expected) {
         ProxyResources gateway = new ProxyResources(
                 scenario(
@@ -191,6 +194,31 @@ class GatewayTest {
                 .map(chain -> chain.get("filter_chain_match.server_names")
                         + (chain.toString().contains("name=own") ? "=own" : "=shared"))
                 .containsExactly(expected.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'ECDHCurves': ['X25519', 'X25519'] | TLSv1_3 | [X25519]",
+                "'TLSMinVersion': 'TLSv1_3' | TLSv1_3 | null",
+                "'TLSMinVersion': 'TLSv1_2' | null | null",
+                "'ECDHCurves': ['P-256'], 'TLSMaxVersion': 'TLSv1_2' | TLSv1_2 | [P-256]"
+            })
+    void dialsWithTlsParametersThatEnvoyCanUse(String outgoing, String maxVersion, String curves) {
+        ProxyResources gateway = new ProxyResources(
+                scenario(
+                        API,
+                        "{'config': {'Kind': 'mesh', 'TLS': {'Outgoing': {" + outgoing + "}}}}",
+                        route("r", "{'Services': [{'Name': 'a'}]}")),
+                "gw");
+        Message cluster = gateway.tree(CLUSTER, "a.");
+        String parameters = "transport_socket.typed_config.common_tls_context.tls_params.";
+
+        assertThat(String.valueOf(cluster.get(parameters + "tls_maximum_protocol_version")))
+                .isEqualTo(maxVersion);
+        assertThat(String.valueOf(cluster.get(parameters + "ecdh_curves"))).isEqualTo(curves);
     }
 
     private static String routeWithCertificate(String name, String host, String resource) {

@@ -95,6 +95,9 @@ class NewerOptionsTest {
         $L Protocol = 'http' } Listeners { Name = 'm' Port = 80 Protocol = 'grpc' } | cannot be merged
         $R Rules { Services = [{ TLS { SDS { CertResource = 'a' } } }, { TLS { SDS { CertResource = 'b' } } }] } | conflicts
         $R Rules { Services { Limits { PassiveHealthCheck { EnforcingConsecutiveGatewayFailure = 101 } } } } | between 0 and 100
+        $L Protocol = 'http' } Defaults { PassiveHealthCheck { MaxEjectionPercent = -1 } } | between 0 and 100
+        Kind = 'mesh' TLS { Outgoing { ECDHCurves = ['X25519'] TLSMaxVersion = 'TLSv1_2' } } | lacks P-256
+        Kind = 'mesh' TLS { Outgoing { ECDHCurves = ['P-384'] } Incoming { TLSMaxVersion = 'TLSv1_2' } } | lacks P-256
         Kind = 'mesh' TLS { Incoming { ECDHCurves = ['P-224'] } } | unsupported ECDH curve "P-224"
         """)
     void rejectsInvalidOptions(String hcl, String message) {

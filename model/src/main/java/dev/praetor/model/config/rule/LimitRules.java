@@ -50,10 +50,10 @@ final class LimitRules {
         if (check.interval().isNegative()) {
             return "interval cannot be negative";
         }
-        if (check.enforcingConsecutive5xx() != null && check.enforcingConsecutive5xx() > PERCENT) {
+        if (isNotAPercentage(check.enforcingConsecutive5xx())) {
             return "enforcing_consecutive_5xx must be a percentage between 0 and 100";
         }
-        if (check.maxEjectionPercent() != null && check.maxEjectionPercent() > PERCENT) {
+        if (isNotAPercentage(check.maxEjectionPercent())) {
             return "max_ejection_percent must be a percentage between 0 and 100";
         }
         return check.baseEjectionTime() != null && check.baseEjectionTime().isNegative()
@@ -72,10 +72,13 @@ final class LimitRules {
         if (isNegative(check.consecutiveGatewayFailure())) {
             return "consecutive_gateway_failure cannot be negative";
         }
-        Integer enforcing = check.enforcingConsecutiveGatewayFailure();
-        return enforcing != null && (enforcing < 0 || enforcing > PERCENT)
+        return isNotAPercentage(check.enforcingConsecutiveGatewayFailure())
                 ? "enforcing_consecutive_gateway_failure must be a percentage between 0 and 100"
                 : "";
+    }
+
+    private static boolean isNotAPercentage(@Nullable Integer value) {
+        return value != null && (value < 0 || value > PERCENT);
     }
 
     private static boolean isNegative(@Nullable Integer limit) {

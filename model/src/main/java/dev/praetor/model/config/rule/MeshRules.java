@@ -30,6 +30,7 @@ final class MeshRules {
         if (entry.tls() != null) {
             requireTls("incoming", entry.tls().incoming());
             requireTls("outgoing", entry.tls().outgoing());
+            requireCertificateCurve(entry.tls().incoming(), entry.tls().outgoing());
         }
         RequestNormalizationMeshConfig requests = requestNormalization(entry.http());
         if (requests != null) {
@@ -51,6 +52,20 @@ final class MeshRules {
                                 + ", please specify one of " + CURVES);
             }
         }
+    }
+
+    /** Before TLS 1.3, a client accepts only certificates on the curves that it offers. */
+    private static void requireCertificateCurve(
+            @Nullable MeshDirectionalTLSConfig incoming, @Nullable MeshDirectionalTLSConfig outgoing) {
+        List<String> curves = outgoing == null ? null : outgoing.ecdhCurves();
+        EntryValidation.require(
+                curves == null || curves.contains("P-256") || allowsTls13(incoming) && allowsTls13(outgoing),
+                "error in outgoing TLS configuration: ECDHCurves " + curves
+                        + " lacks P-256, which mesh certificates need before TLS 1.3; add it, or raise TLSMaxVersion");
+    }
+
+    private static boolean allowsTls13(@Nullable MeshDirectionalTLSConfig tls) {
+        return tls == null || List.of("", "TLS_AUTO", "TLSv1_3").contains(tls.tlsMaxVersion());
     }
 
     private static @Nullable RequestNormalizationMeshConfig requestNormalization(@Nullable MeshHTTPConfig http) {

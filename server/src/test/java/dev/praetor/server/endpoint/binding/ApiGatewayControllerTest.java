@@ -164,9 +164,10 @@ class ApiGatewayControllerTest {
 
     private List<String> linkedServices() {
         server.advance(Duration.ZERO);
-        return new ListGatewayServices("edge").run(server.node.consensus().snapshot()).value().stream()
-                .map(link -> link.service().name())
-                .toList();
+        return new ListGatewayServices("edge")
+                .run(server.node.consensus().snapshot()).value().stream()
+                        .map(link -> link.service().name())
+                        .toList();
     }
 
     /** Otherwise the status would change the index between a client's read and its check-and-set. */
