@@ -21,9 +21,14 @@ public record RealConsul(String executable, int minorRelease) {
 
     /** Returns the binary, or skips the test if there is none. */
     public static RealConsul require() {
-        String executable = System.getenv("CONSUL_BINARY");
+        return require("CONSUL_BINARY");
+    }
+
+    /** Returns the binary that another variable names, such as {@code OLD_CONSUL_BINARY}. */
+    public static RealConsul require(String variable) {
+        String executable = System.getenv(variable);
         if (executable == null) {
-            return skip("no CONSUL_BINARY names the executable of a real Consul");
+            return skip("no " + variable + " names the executable of a real Consul");
         }
         int minorRelease = minorRelease(executable);
         return minorRelease < MIN_MINOR_RELEASE

@@ -76,8 +76,7 @@ class InheritedStateTest {
 
     @Test
     void movesWhole() throws IOException {
-        String oldConsul = System.getenv().getOrDefault("OLD_CONSUL_BINARY", "");
-        assumeTrue(!oldConsul.isEmpty(), "no OLD_CONSUL_BINARY names the executable of Consul 1.15");
+        String oldConsul = RealConsul.require("OLD_CONSUL_BINARY").executable();
         Path newConsul = Path.of(RealConsul.require().executable()).toAbsolutePath();
         Path link = Files.createSymbolicLink(
                 directory.resolve("binary"), Path.of(oldConsul).toAbsolutePath());

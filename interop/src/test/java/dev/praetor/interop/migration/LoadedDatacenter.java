@@ -4,6 +4,7 @@ import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static dev.praetor.interop.migration.MigratingDatacenter.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.RealConsul;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,11 @@ final class LoadedDatacenter implements AutoCloseable {
     private final KeyWriters writers;
 
     LoadedDatacenter(Path directory, String config) {
-        datacenter = new MigratingDatacenter(directory, "dc1", config);
+this(RealConsul.require(), directory, config);
+}
+
+LoadedDatacenter(RealConsul release, Path directory, String config) {
+        datacenter = new MigratingDatacenter(release, directory, "dc1", config);
         try {
             consul = datacenter.startConsul(3);
             praetor = datacenter.startStandbys(3);

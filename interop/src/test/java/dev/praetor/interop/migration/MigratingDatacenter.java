@@ -46,8 +46,8 @@ final class MigratingDatacenter implements AutoCloseable {
         tls { internal_rpc { verify_incoming = true } }
         """.formatted(Machine.TOKEN);
 
-    private final String consul = RealConsul.require().executable();
-    private final boolean hasDnsToken = RealConsul.require().hasDnsToken();
+    private final RealConsul release;
+private final String consul;
     private final Path directory;
     private final String name;
     private final String extraConfig;
@@ -61,6 +61,12 @@ final class MigratingDatacenter implements AutoCloseable {
 
     /** @param extraConfig HCL for every server */
     MigratingDatacenter(Path directory, String name, String extraConfig) {
+        this(RealConsul.require(), directory, name, extraConfig);
+    }
+
+    MigratingDatacenter(RealConsul release, Path directory, String name, String extraConfig) {
+this.release = release;
+this.consul = release.executable();
         this.directory = directory;
         this.name = name;
         this.extraConfig = extraConfig;
@@ -87,7 +93,7 @@ final class MigratingDatacenter implements AutoCloseable {
         consulServers.forEach(this::awaitRegistered);
         eventually(() -> assertThat(consulServers.getFirst().get("/v1/operator/autopilot/health"))
                 .doesNotContain("\"Voter\":false"));
-        if (!hasDnsToken) {
+        if (!release.hasDnsToken()) {
             allowAnonymousDns(consulServers.getFirst());
         }
         return consulServers();
@@ -180,7 +186,7 @@ final class MigratingDatacenter implements AutoCloseable {
     private Machine machine(String executable, String node) {
         return new Machine(executable, name + "-" + node, directory)
                 .configure(COMMON + "datacenter = \"" + name + "\"")
-                .configure(hasDnsToken ? "acl { tokens { dns = \"" + Machine.TOKEN + "\" } }" : "");
+                .configure(release.hasDnsToken() ? "acl { tokens { dns = \"" + Machine.TOKEN + "\" } }" : "");
     }
 
     private String certificate(String role) {
@@ -232,7 +238,7 @@ final class MigratingDatacenter implements AutoCloseable {
     String assertReady(Machine agent) {
         ExternalProgram.Result check = ExternalProgram.runToExit(
                 Duration.ofMinutes(1), directory, agent.environment(), List.of(Executable.path(), "migrate", "check"));
-        boolean newer = RealConsul.require().isNewerThanKnown();
+        boolean newer = release.isNewerThanKnown();
         assertThat(check.status()).as(check.output()).isEqualTo(newer ? 1 : 0);
         assertThat(check.output().lines().filter(line -> line.startsWith("warn")))
                 .as(check.output())

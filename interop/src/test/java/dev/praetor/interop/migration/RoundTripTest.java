@@ -6,6 +6,9 @@ import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static dev.praetor.interop.migration.MigratingDatacenter.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.praetor.interop.agent.RealConsul;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,11 +27,13 @@ final class RoundTripTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
-    @Test
-    void keepsEverythingUnderTrafficOfEveryKind() throws Exception {
+    @ParameterizedTest
+@ValueSource(strings = {"CONSUL_BINARY", "OLD_CONSUL_BINARY", "NEW_CONSUL_BINARY"})
+void keepsEverythingUnderTrafficOfEveryKind(String binary) throws Exception {
+RealConsul release = RealConsul.require(binary);
         try (MigratingDatacenter other =
-                        new MigratingDatacenter(directory, "dc2", "performance { raft_multiplier = 1 }");
-                LoadedDatacenter datacenter = new LoadedDatacenter(directory, "");
+                        new MigratingDatacenter(release, directory, "dc2", "performance { raft_multiplier = 1 }");
+                LoadedDatacenter datacenter = new LoadedDatacenter(release, directory, "");
                 Applications applications = new Applications(directory);
                 Machine client = datacenter.startClient("limits { http_max_conns_per_client = 2000 }");
                 HealthStreams streams = new HealthStreams(client, 1000);
