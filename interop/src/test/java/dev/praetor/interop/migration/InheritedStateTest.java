@@ -2,7 +2,6 @@ package dev.praetor.interop.migration;
 
 import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.interop.agent.Executable;

@@ -26,10 +26,10 @@ final class LoadedDatacenter implements AutoCloseable {
     private final KeyWriters writers;
 
     LoadedDatacenter(Path directory, String config) {
-this(RealConsul.require(), directory, config);
-}
+        this(RealConsul.require(), directory, config);
+    }
 
-LoadedDatacenter(RealConsul release, Path directory, String config) {
+    LoadedDatacenter(RealConsul release, Path directory, String config) {
         datacenter = new MigratingDatacenter(release, directory, "dc1", config);
         try {
             consul = datacenter.startConsul(3);

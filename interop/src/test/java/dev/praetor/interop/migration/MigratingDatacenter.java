@@ -47,7 +47,7 @@ final class MigratingDatacenter implements AutoCloseable {
         """.formatted(Machine.TOKEN);
 
     private final RealConsul release;
-private final String consul;
+    private final String consul;
     private final Path directory;
     private final String name;
     private final String extraConfig;
@@ -65,8 +65,8 @@ private final String consul;
     }
 
     MigratingDatacenter(RealConsul release, Path directory, String name, String extraConfig) {
-this.release = release;
-this.consul = release.executable();
+        this.release = release;
+        this.consul = release.executable();
         this.directory = directory;
         this.name = name;
         this.extraConfig = extraConfig;

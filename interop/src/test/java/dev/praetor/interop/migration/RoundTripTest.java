@@ -6,8 +6,6 @@ import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static dev.praetor.interop.migration.MigratingDatacenter.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.praetor.interop.agent.RealConsul;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves a datacenter of three real Consul servers, with ACLs and TLS, to three Praetor servers and back. */
 @Tag("consul")
@@ -28,9 +28,9 @@ final class RoundTripTest {
     Path directory;
 
     @ParameterizedTest
-@ValueSource(strings = {"CONSUL_BINARY", "OLD_CONSUL_BINARY", "NEW_CONSUL_BINARY"})
-void keepsEverythingUnderTrafficOfEveryKind(String binary) throws Exception {
-RealConsul release = RealConsul.require(binary);
+    @ValueSource(strings = {"CONSUL_BINARY", "OLD_CONSUL_BINARY", "NEW_CONSUL_BINARY"})
+    void keepsEverythingUnderTrafficOfEveryKind(String binary) throws Exception {
+        RealConsul release = RealConsul.require(binary);
         try (MigratingDatacenter other =
                         new MigratingDatacenter(release, directory, "dc2", "performance { raft_multiplier = 1 }");
                 LoadedDatacenter datacenter = new LoadedDatacenter(release, directory, "");
