@@ -123,7 +123,7 @@ final class SettingsProbe {
 
     private void verifyIncoming() throws IOException {
         boolean rejected = !sources.acceptsPlaintext(server.rpcAddress());
-        // A server without a CA closes connections for other reasons, such as its connection limit.
+        // A server without a CA cannot verify anything, so it has closed the connection for another reason.
         if (!rejected || server.tls()) {
             put(SettingNames.VERIFY_INCOMING, rejected);
         }
