@@ -63,6 +63,10 @@ final class ClusterSettings {
         if (existing.node().bootstrapExpect() != 0) {
             conflicts.add("bootstrap_expect must not be set");
         }
+        if (settings.get(ServerKeys.MIGRATE_FROM_CONSUL)) {
+            conflicts.add("migration.from_consul must not be true, because a standby needs Consul's CA and gossip key;"
+                    + " copy the configuration of a Consul server instead");
+        }
         require(conflicts, NodeKeys.SERVER, String.valueOf(existing.node().server()), String.valueOf(server));
         require(conflicts, AclKeys.DEFAULT_POLICY, settings.getOrDefault(AclKeys.DEFAULT_POLICY, "deny"), "deny");
         require(conflicts, NodeKeys.DATACENTER, existing.node().datacenter(), datacenter);

@@ -162,6 +162,7 @@ class SetupCommandsTest {
         tls { defaults { verify_incoming = true } }          | tls.defaults.verify_incoming
         server = false                                       | server
         bootstrap_expect = 3                                 | bootstrap_expect
+        migration { from_consul = true }                     | a standby needs Consul's CA
         ports { https = -1 }                                 | ports.https
         addresses { https = "127.0.0.9" }                    | addresses.https
         bind_addr = "127.0.0.2"                              | bind_addr
