@@ -57,7 +57,7 @@ public final class SettingsComparison {
             return Finding.fail(
                     ID,
                     Stream.concat(failures.stream(), warnings.stream()).collect(Collectors.joining(". ")),
-                    "Set Consul's values on every standby, and restart it. You can change them after the takeover");
+                    "Set Consul's values on every standby, and restart it. You can change them once Consul is retired");
         }
         List<String> fixes = new ArrayList<>();
         if (!warnings.isEmpty()) {

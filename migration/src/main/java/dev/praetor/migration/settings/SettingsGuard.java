@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * comparison, or once Praetor is in charge. It cannot take that back, because Consul's agents keep a server until it
  * leaves or fails. It therefore stops when two reads in a row show a difference, but only if one of Consul's servers is
  * the leader. That proves that Consul is in charge, which this server's own phase cannot: after a restart, it relays
- * until it has replayed its log, even in a cluster that took over long ago.
+ * until it has replayed its log, even in a cluster that took over long ago. A <em>new</em> server learns the
+ * phase only after it has advertised itself, so one that differs stays hidden until Consul's servers are retired.
  *
  * <p>Thread-safe. No lock is held during a call to Consul.
  */
