@@ -42,7 +42,7 @@ final class AclObjects {
             if (RuleSet.parseStored(policy.rules()).hasMixedCaseLevel()) {
                 problems.warn(
                         subject,
-                        "a level is not in lowercase; Consul lets any other rule override it, but Praetor does not",
+                        "a level is not in lowercase; with other rules for the same name, it may allow less than in Consul",
                         UPDATE_POLICY);
             }
         } catch (RulesException invalid) {

@@ -17,6 +17,10 @@ public final class AccessExplainer {
     private static final String ALL = "*";
 
     private final List<NamedRules> policies;
+
+    /** The rules of each policy, without weak ones. */
+    private final List<RuleSet> resolved;
+
     private final boolean allowByDefault;
     private final Authorizer authorizer;
 
@@ -27,6 +31,7 @@ public final class AccessExplainer {
      */
     public AccessExplainer(List<NamedRules> policies, boolean allowByDefault) {
         this.policies = List.copyOf(policies);
+        this.resolved = WeakRules.resolve(policies.stream().map(NamedRules::rules).toList());
         this.allowByDefault = allowByDefault;
         this.authorizer = authorizerWith(null);
     }
@@ -116,8 +121,9 @@ public final class AccessExplainer {
     /** Returns the effective rules for a resource. */
     private Collection<EffectiveRule> rulesFor(Resource resource) {
         Map<Subject, EffectiveRule> found = new LinkedHashMap<>();
-        for (NamedRules policy : policies) {
-            for (Rule rule : policy.rules().rules()) {
+        for (int position = 0; position < policies.size(); position++) {
+            NamedRules policy = policies.get(position);
+            for (Rule rule : resolved.get(position).rules()) {
                 if (rule.resource() == resource) {
                     found.merge(
                             Subject.of(rule), new EffectiveRule(policy, rule, rule.level()), EffectiveRule::orStronger);

@@ -38,7 +38,8 @@ public final class Authorizer {
     }
 
     /**
-     * Combines policies. If several have a rule for the same name, deny wins, otherwise the higher level.
+     * Combines policies. If several have a rule for the same name, deny wins, otherwise the higher level. {@link
+     * WeakRules} has the exceptions.
      *
      * @param allowByDefault whether to allow access that no rule covers; {@link Resource#ACL} always requires a rule
      */
@@ -47,7 +48,7 @@ public final class Authorizer {
         for (Resource resource : Resource.values()) {
             rules.put(resource, new RuleTreeBuilder());
         }
-        for (RuleSet policy : policies) {
+        for (RuleSet policy : WeakRules.resolve(List.copyOf(policies))) {
             for (Rule rule : policy.rules()) {
                 of(rules, rule.resource()).add(rule.isPrefix(), rule.name(), rule.level());
             }

@@ -139,8 +139,7 @@ final class RulesReader {
             throw new RulesException(
                     "Invalid " + kind.key() + " policy: " + kind.toGoLiteral(name, policy, intentions));
         }
-        mixedCase |= !policy.equals(level.text());
-        rules.add(new Rule(kind.resource(), kind.isPrefix(), name, level));
+        add(kind.resource(), kind, name, level, policy);
         if (intentions.isEmpty()) {
             return;
         }
@@ -149,8 +148,13 @@ final class RulesReader {
             throw new RulesException(
                     "Invalid " + kind.key() + " intentions policy: " + kind.toGoLiteral(name, policy, intentions));
         }
-        mixedCase |= !intentions.equals(intentionLevel.text());
-        rules.add(new Rule(Resource.INTENTION, kind.isPrefix(), name, intentionLevel));
+        add(Resource.INTENTION, kind, name, intentionLevel, intentions);
+    }
+
+    private void add(Resource resource, BlockKind kind, String name, Level level, String written) {
+        boolean lowercase = written.equals(level.text());
+        mixedCase |= !lowercase;
+        rules.add(new Rule(resource, kind.isPrefix(), name, level, !lowercase && level != Level.DENY));
     }
 
     private static @Nullable Level level(String text, boolean mayBeList) {

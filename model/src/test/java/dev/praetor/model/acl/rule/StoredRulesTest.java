@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.praetor.build.SeedSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,40 @@ class StoredRulesTest {
             return parse.run().rules();
         } catch (RulesException rejected) {
             return null;
+        }
+    }
+
+    /** Each rule is {@code POLICY} or {@code POLICY/INTENTIONS}. The results are the lowest of Consul's for any order. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        WRITE                 | write | deny
+        WRITE read            | read  | read
+        READ write            | write | read
+        WRITE Read            | read  | deny
+        DENY write            | deny  | deny
+        WRITE/WRITE           | write | write
+        read/WRITE read/read  | read  | read
+        read/WRITE write      | write | read
+        read/READ deny        | deny  | deny
+        READ/WRITE READ       | read  | deny
+        READ read/write       | read  | write
+        """)
+    void aLevelThatIsNotInLowercaseGrantsNoMoreThanInConsul(String levels, String service, String intentions)
+            throws RulesException {
+        List<NamedRules> policies = new ArrayList<>();
+        for (String rule : levels.split(" ", -1)) {
+            String body = "policy = \"" + rule.replace("/", "\" intentions = \"") + "\"";
+            policies.add(new NamedRules(rule, RuleSet.parseStored("service \"a\" { " + body + " }")));
+        }
+        for (List<NamedRules> ordered : List.of(policies, policies.reversed())) {
+            AccessExplainer explainer = new AccessExplainer(ordered, true);
+            Map.of(Resource.SERVICE, service, Resource.INTENTION, intentions).forEach((resource, level) -> {
+                AccessExplanation read = explainer.explain(new AccessCheck(resource, Access.READ, "a", false));
+                AccessExplanation write = explainer.explain(new AccessCheck(resource, Access.WRITE, "a", false));
+                assertThat(read.allowed()).isEqualTo(!level.equals("deny"));
+                assertThat(write.allowed()).isEqualTo(level.equals("write"));
+                assertThat(write.level()).isEqualTo(level);
+            });
         }
     }
 }
