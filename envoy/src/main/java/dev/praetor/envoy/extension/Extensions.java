@@ -31,9 +31,13 @@ import org.jspecify.annotations.Nullable;
  * Applies a proxy's extensions. If an optional one fails, the resources are sent without it. If a required one fails,
  * they are not sent: a new proxy accepts no traffic, and a running one keeps its last configuration until its
  * intentions change.
+ *
+ * <p>A filter that can deny requests also counts as required if its arguments are invalid for every proxy. Writes of such
+ * a config entry are rejected, so it came from Consul, where the filter may have worked.
  */
 public final class Extensions {
     private static final String LAMBDA = Lambda.NAME;
+    private static final Set<String> MAY_DENY = Set.of("builtin/ext-authz", "builtin/lua", "builtin/wasm");
     private static final int STEP_BYTES = 64;
 
     private final Manifest.Builder manifest;
@@ -150,7 +154,7 @@ public final class Extensions {
             clusters.addAll(extension.clusters());
         } catch (UnavailableException | EncodingException e) {
             UnavailableException cause = UnavailableException.of(e);
-            if (definition.required() || cause.waiting()) {
+            if (definition.required() || cause.waiting() || isUnreadableGuard(definition)) {
                 blocker = new Manifest.Problem(subject + ": " + cause.getMessage(), cause.waiting());
                 manifest.attempt(subject, Set.of(ResourceType.CLUSTER, ResourceType.LISTENER), () -> {
                     throw cause;
@@ -158,6 +162,15 @@ public final class Extensions {
             } else {
                 manifest.warn("ignoring " + subject + ": " + cause.getMessage());
             }
+        }
+    }
+
+    private static boolean isUnreadableGuard(EnvoyExtension extension) {
+        try {
+            validate(extension);
+            return false;
+        } catch (UnavailableException | EncodingException invalid) {
+            return MAY_DENY.contains(extension.name());
         }
     }
 

@@ -44,12 +44,26 @@ class ExtensionsTest {
 
     static Stream<String> failingExtensions() {
         return Stream.of(
-                AUTHZ.formatted("", "192.0.2.1:80"),
+                AUTHZ.replace("\"URI\": \"%s\"", "\"Service\": {\"Name\": \"absent\"}").formatted(""),
                 AUTHZ.formatted("\"InsertOptions\": {\"FilterName\": \"absent\"},", "127.0.0.1:80"),
                 OVERRIDE.formatted("/no_such_field", "1"),
                 OVERRIDE.formatted("/lb_policy", "\"NONSENSE\""),
-                OVERRIDE.formatted("/health_checks/timeout", "\"1s\""),
+                OVERRIDE.formatted("/health_checks/timeout", "\"1s\""));
+    }
+
+    static Stream<String> unreadableGuards() {
+        return Stream.of(
+                AUTHZ.formatted("", "192.0.2.1:80"),
+                LUA.replace("outbound", "sideways"),
                 "\"Name\": \"builtin/wasm\", \"Arguments\": {\"Protocol\": 1}");
+    }
+
+    @ParameterizedTest
+    @MethodSource("unreadableGuards")
+    void anUnreadableFilterThatMayDenyWithholdsTheListenerEvenIfOptional(String extension) {
+        assertThatThrownBy(() -> listener(proxy("web", extension), "public"))
+                .isInstanceOf(UnavailableException.class)
+                .hasMessageStartingWith("extension \"builtin/");
     }
 
     @ParameterizedTest

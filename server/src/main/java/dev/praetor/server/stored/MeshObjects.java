@@ -78,7 +78,7 @@ final class MeshObjects {
         }
     }
 
-    /** Consul validates extensions when they are written. A proxy would skip an optional one, even for authorization. */
+    /** Consul validates extensions when they are written, so one that Praetor cannot parse may work there. */
     private static void extensions(
             String subject, @Nullable List<EnvoyExtension> extensions, String fix, Problems problems) {
         if (extensions == null || extensions.isEmpty()) {
