@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,15 +36,17 @@ public final class LegacyIntentions {
     private LegacyIntentions() {}
 
     /**
-     * Returns the entries to store. An entry that already exists is newer, so its sources win, and its wildcard source
-     * is never overridden by an allow. Entries that would not change are omitted.
+     * Returns the entries to store. An entry that already exists is newer, so its sources win, and a deny with a
+     * wildcard in it is never overridden by an allow. Entries that would not change are omitted.
      *
      * @param stored returns a destination's current entry, given its name in any case
      */
     public static List<ConfigEntry> convert(List<Intention> legacy, Function<String, @Nullable ConfigEntry> stored) {
         Map<String, List<Intention>> byDestination = new TreeMap<>();
+        Set<String> deniedEverywhere = deniedEverywhere(stored.apply(ALL), legacy);
         legacy.stream()
                 .filter(LegacyIntentions::applies)
+                .filter(intention -> !overrides(intention, deniedEverywhere))
                 // Of two intentions with the same names, the one without a wildcard namespace wins.
                 .sorted(Comparator.comparing((Intention each) -> ALL.equals(each.destinationNamespace()))
                         .thenComparing(each -> ALL.equals(each.sourceNamespace()))
@@ -66,6 +69,27 @@ public final class LegacyIntentions {
             }
         }
         return entries;
+    }
+
+    /** Returns the sources that the entry for all destinations denies, apart from those that were converted. */
+    private static Set<String> deniedEverywhere(@Nullable ConfigEntry wildcard, List<Intention> legacy) {
+        Set<String> converted = legacy.stream().map(Intention::id).collect(Collectors.toSet());
+        return wildcard instanceof ServiceIntentionsConfigEntry entry
+                ? Lists.orEmpty(entry.sources()).stream()
+                        .filter(source -> source.peer().isEmpty() && !source.action().equals(Intention.ALLOW))
+                        .filter(source -> !converted.contains(source.legacyId()))
+                        .map(SourceIntention::name)
+                        .collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    private static boolean overrides(Intention intention, Set<String> deniedEverywhere) {
+        if (!intention.action().equals(Intention.ALLOW) || intention.destinationName().equals(ALL)) {
+            return false;
+        }
+        return intention.sourceName().equals(ALL)
+                ? !deniedEverywhere.isEmpty()
+                : deniedEverywhere.contains(ALL) || deniedEverywhere.contains(intention.sourceName());
     }
 
     /** Intentions of other namespaces never match a service outside Consul Enterprise. */

@@ -5,6 +5,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.intention.Intentions;
 import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.server.endpoint.Responses;
@@ -50,7 +51,10 @@ final class LegacyIntentionConversion implements LeaderTask {
         if (!KeptIntentions.arePending(state)) {
             return;
         }
-        List<Command> writes = KeptIntentions.missingEntries(state).stream()
+        List<ConfigEntry> missing = KeptIntentions.missingEntries(state);
+        // An allow for all destinations must not apply before the denies that override it.
+        List<Command> writes = missing.stream()
+                .filter(entry -> missing.size() == 1 || !entry.name().equals(Intentions.ALL))
                 .map(entry -> write(state, entry))
                 .toList();
         if (writes.isEmpty()) {

@@ -17,6 +17,7 @@ import dev.praetor.protocol.IntentionMethods;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.config.FindEntries;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.KeptIntentions;
 import dev.praetor.state.snapshot.RestoreSteps;
@@ -29,8 +30,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -138,6 +141,29 @@ class LegacyIntentionsTest {
         restore(byEarlierRelease, "/web allow /db", "/api deny /db", "/web allow /vault");
 
         assertThat(all()).containsExactly("api deny db", "web deny db", "* deny vault");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void overridesNoNewerDenyForAllDestinations(boolean byEarlierRelease) throws IOException {
+        upsert("web", "deny", "*");
+
+        restore(byEarlierRelease, "/web allow /db", "/api allow /db", "/* allow /cache");
+
+        assertThat(all()).containsExactly("api allow db", "web deny *");
+    }
+
+    @Test
+    void writesAnAllowForAllDestinationsLast() throws IOException {
+        restore(true, "/* allow /*", "/web deny /db");
+
+        assertThat(createIndex("*")).isGreaterThan(createIndex("db"));
+    }
+
+    private long createIndex(String destination) {
+        return Objects.requireNonNull(FindEntries.get(consensus.snapshot(), "service-intentions", destination))
+                .raftIndex()
+                .createIndex();
     }
 
     @ParameterizedTest
