@@ -183,6 +183,7 @@ final class ClusterEffects implements Effects {
             if (download.index() >= minIndex) {
                 cluster.restore(term, download.archive());
                 copyCheck.require();
+                membership.requireVaultFiles(token);
             }
             return download.index();
         } catch (IOException failure) {

@@ -23,6 +23,8 @@ import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.stored.StoredObjects;
+import dev.praetor.server.stored.VaultCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +49,9 @@ final class ConsulMembership {
     private final long rejoinDeadline;
     private final SettingsSources settings;
     private final AtomicReference<List<String>> warnings = new AtomicReference<>(List.of());
+
+    /** The index of the Vault CA configuration that passed on every standby since the last preflight, or 0. */
+    private volatile long checkedVault;
 
     ConsulMembership(ConsulServers consul, ServerContext context, SettingsSources settings) {
         this.settings = settings;
@@ -123,6 +128,7 @@ final class ConsulMembership {
     }
 
     private void checkSettingsAndCatalog(List<ServerMember> servers, String token) throws IOException {
+        checkedVault = 0;
         List<Finding> findings = new ArrayList<>();
         findings.add(new SettingsPreflight(context, consul, settings).check(servers, token));
         Optional<String> refusal = Preflight.refusal(findings);
@@ -134,6 +140,16 @@ final class ConsulMembership {
                 .filter(finding -> finding.level().equals("warn"))
                 .map(finding -> finding.message() + ". " + finding.fix())
                 .toList());
+    }
+
+    /** Checks the Vault CA of a copy on the other standbys. Blocks, unless it is the one that the rehearsal copied. */
+    void requireVaultFiles(String token) throws IOException {
+        long index = VaultCheck.of(context.consensus().snapshot(), StoredObjects.Host.of(context.settings()))
+                .index();
+        if (index != 0 && index != checkedVault) {
+            new SettingsPreflight(context, consul, settings).requireVaultFiles(index, token);
+            checkedVault = index;
+        }
     }
 
     /** Returns the warnings of the last preflight, once. */

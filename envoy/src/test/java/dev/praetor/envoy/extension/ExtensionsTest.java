@@ -44,7 +44,8 @@ class ExtensionsTest {
 
     static Stream<String> failingExtensions() {
         return Stream.of(
-                AUTHZ.replace("\"URI\": \"%s\"", "\"Service\": {\"Name\": \"absent\"}").formatted(""),
+                AUTHZ.replace("\"URI\": \"%s\"", "\"Service\": {\"Name\": \"absent\"}")
+                        .formatted(""),
                 AUTHZ.formatted("\"InsertOptions\": {\"FilterName\": \"absent\"},", "127.0.0.1:80"),
                 OVERRIDE.formatted("/no_such_field", "1"),
                 OVERRIDE.formatted("/lb_policy", "\"NONSENSE\""),

@@ -4,15 +4,18 @@ import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.migration.standby.ConsulServers;
+import dev.praetor.migration.standby.Replies;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.model.settings.SettingsReport;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,10 @@ import java.util.Objects;
 
 /** Compares every standby with every Consul server before a takeover. Thread-safe; blocks. */
 public record SettingsPreflight(ServerContext context, ConsulServers consul, SettingsSources sources) {
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    /** How often a standby is polled while it applies a copy. */
+    private static final int MAX_POLLS = 300;
 
     /** Returns the result. Throws if a standby does not report its settings. */
     public Finding check(List<ServerMember> consulServers, String token) throws IOException {
@@ -34,7 +41,50 @@ public record SettingsPreflight(ServerContext context, ConsulServers consul, Set
         return SettingsComparison.of(theirs, standbys);
     }
 
+    /**
+     * Throws unless every other standby can use the Vault CA that was just copied, since any of them may become the leader.
+     *
+     * @param index the {@link SettingsReport#vaultIndex} of this server
+     */
+    public void requireVaultFiles(long index, String token) throws IOException {
+        for (ServerMember standby : aliveStandbys()) {
+            if (!isSelf(standby) && reportOnceCopied(standby, index, token).vaultUnusable()) {
+                throw new IOException(
+                        "the standby " + standby.name() + " cannot use the files of the Vault CA; copy them"
+                                + " there. For details, run this on it: praetor migrate check -config-dir=DIR");
+            }
+        }
+    }
+
+    private SettingsReport reportOnceCopied(ServerMember standby, long index, String token) throws IOException {
+        for (int poll = 0; poll < MAX_POLLS; poll++) {
+            SettingsReport report = report(standby, token);
+            if (report.vaultIndex() == index) {
+                return report;
+            }
+            try {
+                Thread.sleep(POLL);
+            } catch (InterruptedException abandoned) {
+                throw Replies.interrupted();
+            }
+        }
+        throw new IOException("the standby " + standby.name() + " has not applied the copy of Consul's state, so its"
+                + " Vault files cannot be checked; check its log, and try again");
+    }
+
     private Map<String, Map<String, String>> standbys(String token) throws IOException {
+        Map<String, Map<String, String>> values = new HashMap<>();
+        for (ServerMember standby : aliveStandbys()) {
+            values.put(standby.name(), isSelf(standby) ? sources.own() : values(standby, token));
+        }
+        return values;
+    }
+
+    private boolean isSelf(ServerMember standby) {
+        return standby.id().equals(context.settings().nodeId());
+    }
+
+    private List<ServerMember> aliveStandbys() throws IOException {
         List<ServerMember> alive = context.pools().lan().members().stream()
                 .filter(member -> PraetorTag.isSet(member) && member.status() == MemberStatus.ALIVE)
                 .map(ServerMember::of)
@@ -47,25 +97,26 @@ public record SettingsPreflight(ServerContext context, ConsulServers consul, Set
                         + " force-leave NAME");
             }
         }
-        Map<String, Map<String, String>> values = new HashMap<>();
-        for (ServerMember standby : alive) {
-            boolean self = standby.id().equals(context.settings().nodeId());
-            values.put(standby.name(), self ? sources.own() : report(standby, token));
+        return alive;
+    }
+
+    private Map<String, String> values(ServerMember standby, String token) throws IOException {
+        Map<String, String> values = report(standby, token).effectiveValues();
+        if (values.isEmpty()) {
+            throw new IOException("the standby " + standby.name() + " is still starting; try again");
         }
         return values;
     }
 
-    private Map<String, String> report(ServerMember standby, String token) throws IOException {
+    private SettingsReport report(ServerMember standby, String token) throws IOException {
         var request = new DCSpecificRequest(
                 context.datacenter(),
                 null,
                 QuerySourceCodec.ZERO,
                 "",
                 new QueryOptionsBuilder().token(token).build());
-        Map<String, String> values;
         try {
-            values = consul.call(standby.rpcAddress(), RecoveryMethods.SETTINGS, request)
-                    .effectiveValues();
+            return consul.call(standby.rpcAddress(), RecoveryMethods.SETTINGS, request);
         } catch (IOException failure) {
             throw new IOException(
                     "cannot read the settings of the standby " + standby.name() + ": " + failure.getMessage()
@@ -74,9 +125,5 @@ public record SettingsPreflight(ServerContext context, ConsulServers consul, Set
                                     : "; check its log, and try again"),
                     failure);
         }
-        if (values.isEmpty()) {
-            throw new IOException("the standby " + standby.name() + " is still starting; try again");
-        }
-        return values;
     }
 }

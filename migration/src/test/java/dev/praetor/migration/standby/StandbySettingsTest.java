@@ -228,8 +228,32 @@ final class StandbySettingsTest {
         assertThatThrownBy(this::preflight).hasMessageContainingAll("server-3", "same release");
     }
 
+    @Test
+    void everyStandbyNeedsTheVaultFiles() throws IOException {
+        var preflight =
+                new SettingsPreflight(clusters.context(1), clusters.standby(1).consul(), agent);
+        report(2, SettingsReport.EMPTY.withVault(7, false));
+        report(3, SettingsReport.EMPTY.withVault(7, false));
+        preflight.requireVaultFiles(7, ROOT);
+
+        // The first report is about the state before the copy.
+        CallHandler behind = Objects.requireNonNull(clusters.ports.get(3));
+        clusters.ports.put(3, (method, body, origin) -> {
+            report(3, SettingsReport.EMPTY.withVault(8, true));
+            return behind.call(method, body, origin);
+        });
+        report(2, SettingsReport.EMPTY.withVault(8, false));
+
+        assertThatThrownBy(() -> preflight.requireVaultFiles(8, ROOT))
+                .hasMessageContaining("server-3 cannot use the files of the Vault CA");
+    }
+
     private void report(int port, Map<String, String> values) {
-        byte[] report = CallBodies.encode(new SettingsReport(values, null, null, false), SettingsReportCodec.INSTANCE);
+        report(port, new SettingsReport(values, null, null, false));
+    }
+
+    private void report(int port, SettingsReport settings) {
+        byte[] report = CallBodies.encode(settings, SettingsReportCodec.INSTANCE);
         clusters.ports.put(
                 port,
                 (method, body, origin) -> method.equals(RecoveryMethods.SETTINGS.name())

@@ -76,7 +76,8 @@ public final class LegacyIntentions {
         Set<String> converted = legacy.stream().map(Intention::id).collect(Collectors.toSet());
         return wildcard instanceof ServiceIntentionsConfigEntry entry
                 ? Lists.orEmpty(entry.sources()).stream()
-                        .filter(source -> source.peer().isEmpty() && !source.action().equals(Intention.ALLOW))
+                        .filter(source ->
+                                source.peer().isEmpty() && !source.action().equals(Intention.ALLOW))
                         .filter(source -> !converted.contains(source.legacyId()))
                         .map(SourceIntention::name)
                         .collect(Collectors.toSet())
@@ -84,7 +85,8 @@ public final class LegacyIntentions {
     }
 
     private static boolean overrides(Intention intention, Set<String> deniedEverywhere) {
-        if (!intention.action().equals(Intention.ALLOW) || intention.destinationName().equals(ALL)) {
+        if (!intention.action().equals(Intention.ALLOW)
+                || intention.destinationName().equals(ALL)) {
             return false;
         }
         return intention.sourceName().equals(ALL)

@@ -12,15 +12,31 @@ import org.jspecify.annotations.Nullable;
  * @param overridden the values in the server's files that differ from the cluster's
  * @param unusable the names of the cluster's settings that this server rejects
  * @param agentlessSuspended whether it has cluster-owned instances but no settings for them
+ * @param vaultIndex the modify index of the server's Vault CA configuration; 0 if it has none or is not migrating
+ * @param vaultUnusable whether the server cannot use that configuration, such as for lack of a credential file
  */
 @GoStruct("SettingsReport")
 public record SettingsReport(
         @Nullable Map<String, String> effective,
         @Nullable Map<String, String> overridden,
         @Nullable List<String> unusable,
-        boolean agentlessSuspended) {
+        boolean agentlessSuspended,
+        long vaultIndex,
+        boolean vaultUnusable) {
 
     public static final SettingsReport EMPTY = new SettingsReport(null, null, null, false);
+
+    public SettingsReport(
+            @Nullable Map<String, String> effective,
+            @Nullable Map<String, String> overridden,
+            @Nullable List<String> unusable,
+            boolean agentlessSuspended) {
+        this(effective, overridden, unusable, agentlessSuspended, 0, false);
+    }
+
+    public SettingsReport withVault(long index, boolean isUnusable) {
+        return new SettingsReport(effective, overridden, unusable, agentlessSuspended, index, isUnusable);
+    }
 
     public Map<String, String> effectiveValues() {
         return effective == null ? Map.of() : effective;

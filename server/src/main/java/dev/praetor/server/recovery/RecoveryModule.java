@@ -21,6 +21,8 @@ import dev.praetor.server.join.DepartedServerCheck;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import dev.praetor.server.stored.StoredObjects;
+import dev.praetor.server.stored.VaultCheck;
 import dev.praetor.state.backup.BackupTable;
 import dev.praetor.state.connect.CaTables;
 import java.nio.file.Path;
@@ -77,7 +79,7 @@ public final class RecoveryModule implements ServerModule {
         registry.method(
                 RecoveryMethods.SETTINGS,
                 (request, _) -> authorized(
-                        servers, context, request.options().token(), Access.READ, () -> Reply.of(settings.report())));
+                        servers, context, request.options().token(), Access.READ, () -> Reply.of(report(context))));
         registry.method(
                 RecoveryMethods.PLAN,
                 (request, _) -> authorized(
@@ -99,6 +101,14 @@ public final class RecoveryModule implements ServerModule {
             registry.onStart(watch::start);
             registry.beforeRaftStops(watch::close);
         }
+    }
+
+    private SettingsReport report(ServerContext context) {
+        if (!migrating) {
+            return settings.report();
+        }
+        VaultCheck vault = VaultCheck.of(context.consensus().snapshot(), StoredObjects.Host.of(context.settings()));
+        return settings.report().withVault(vault.index(), vault.isUnusable());
     }
 
     /** A server without an election timeout is spared the cost of observing. */

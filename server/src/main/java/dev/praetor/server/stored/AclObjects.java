@@ -42,7 +42,8 @@ final class AclObjects {
             if (RuleSet.parseStored(policy.rules()).hasMixedCaseLevel()) {
                 problems.warn(
                         subject,
-                        "a level is not in lowercase; with other rules for the same name, it may allow less than in Consul",
+                        "a level is not in lowercase; with other rules for the same name, it may allow less than in"
+                                + " Consul",
                         UPDATE_POLICY);
             }
         } catch (RulesException invalid) {

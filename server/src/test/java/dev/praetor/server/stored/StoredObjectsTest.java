@@ -291,9 +291,11 @@ class StoredObjectsTest {
         tables.put(CaTables.CONFIG, new CredentialPolicy(host.connect(), Map.of()).admitRestored(config, null));
         host = new StoredObjects.Host(CaClient.settings(vault).connect(), true);
         assertThat(report()).startsWith("fail").contains("open " + file);
+        assertThat(VaultCheck.of(state(), host)).isEqualTo(new VaultCheck(1, true));
 
         Files.writeString(Path.of(file), "role");
         assertThat(report()).isEqualTo(OK);
+        assertThat(VaultCheck.of(state(), host)).isEqualTo(new VaultCheck(1, false));
     }
 
     @Test

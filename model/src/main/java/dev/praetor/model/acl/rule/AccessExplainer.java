@@ -31,7 +31,8 @@ public final class AccessExplainer {
      */
     public AccessExplainer(List<NamedRules> policies, boolean allowByDefault) {
         this.policies = List.copyOf(policies);
-        this.resolved = WeakRules.resolve(policies.stream().map(NamedRules::rules).toList());
+        this.resolved =
+                WeakRules.resolve(policies.stream().map(NamedRules::rules).toList());
         this.allowByDefault = allowByDefault;
         this.authorizer = authorizerWith(null);
     }

@@ -42,7 +42,9 @@ final class WeakRules {
     private WeakRules(List<RuleSet> policies) {
         for (RuleSet policy : policies) {
             for (Rule rule : policy.rules()) {
-                targets.put(Target.of(rule.resource(), rule), rivals(rule.resource(), rule).with(rule));
+                targets.put(
+                        Target.of(rule.resource(), rule),
+                        rivals(rule.resource(), rule).with(rule));
             }
         }
     }
@@ -62,7 +64,8 @@ final class WeakRules {
                 rules.add(rule);
             } else if (rivals(rule.resource(), rule).strong() == null) {
                 rules.add(new Rule(rule.resource(), rule.isPrefix(), rule.name(), level(rule), false));
-                if (rule.resource() == Resource.SERVICE && rivals(Resource.INTENTION, rule).count() == 0) {
+                if (rule.resource() == Resource.SERVICE
+                        && rivals(Resource.INTENTION, rule).count() == 0) {
                     rules.add(new Rule(Resource.INTENTION, rule.isPrefix(), rule.name(), Level.DENY, false));
                 }
             }
