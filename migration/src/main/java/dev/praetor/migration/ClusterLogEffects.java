@@ -14,7 +14,9 @@ import dev.praetor.server.module.ServerContext;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Follows Consul's log on the real clusters, during one of Praetor's terms. Thread-safe; calls block. */
@@ -56,7 +58,8 @@ final class ClusterLogEffects implements LogEffects {
 
     @Override
     public void follow(ConsulLog log, List<ConsulServerLog> voters) {
-        receiver.follow(log, new LeaderGuard(context.settings().nodeId(), voters, sources, context.clock()));
+        Set<String> ids = voters.stream().map(ConsulServerLog::id).collect(Collectors.toSet());
+        receiver.follow(log, ids, new LeaderGuard(context.settings().nodeId(), voters, sources, context.clock()));
     }
 
     @Override

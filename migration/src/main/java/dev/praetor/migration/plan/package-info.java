@@ -131,7 +131,8 @@
  *
  * A full copy takes time in proportion to the state's size, so it should not be part of the pause. Consul already lists
  * every standby as a <em>non-voter</em>, which receives the log but has no part in elections or commits. During an
- * attempt, and only then, Praetor's leader accepts that log. The rehearsal has four steps:
+ * attempt, and only then, Praetor's leader accepts that log from the voters that the preflight found. The rehearsal has
+ * four steps:
  *
  * <ol>
  *   <li><b>Follow.</b> Wait for the first entries from Consul's leader, and buffer them from then on.

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -44,7 +45,7 @@ public final class LogReceiver {
         void confirm(String leaderId, long term) throws IOException;
     }
 
-    private record Session(ConsulLog log, Guard guard) {}
+    private record Session(ConsulLog log, Set<String> senders, Guard guard) {}
 
     /** Held while a request is read and decoded, so that only one is in memory. */
     private final Lock reading = new ReentrantLock(true);
@@ -57,11 +58,16 @@ public final class LogReceiver {
 
     private volatile @Nullable SnapshotExchange reader;
 
-    /** Accepts requests until the log is closed or replaced. */
-    public synchronized void follow(ConsulLog log, Guard guard) {
+    /**
+     * Accepts requests until the log is closed or replaced.
+     *
+     * @param senders the IDs of Consul's voters. Another cluster may still list a former server at this address, and
+     *     its entries and terms must not reach the log
+     */
+    public synchronized void follow(ConsulLog log, Set<String> senders, Guard guard) {
         if (log.closedBecause().isEmpty()) {
             stop();
-            session = new Session(log, guard);
+            session = new Session(log, Set.copyOf(senders), guard);
         }
     }
 
@@ -135,6 +141,9 @@ public final class LogReceiver {
         if (message instanceof LeaderMessage.Snapshot snapshot) {
             // The leader reads no response until it has sent everything.
             connection.input().skipNBytes(snapshot.size());
+        }
+        if (!following.senders().contains(message.leaderId())) {
+            return LeaderCodec.error("the sender is not one of this datacenter's voters");
         }
         try {
             // Store the entries even if they get no acknowledgment: those that race with the fence are in the tail.

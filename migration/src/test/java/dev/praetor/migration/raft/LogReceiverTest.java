@@ -22,12 +22,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Sends Raft requests to a server port whose own Raft transport echoes its input. */
 final class LogReceiverTest {
     private static final RaftServer LEADER = new RaftServer("leader", "127.0.0.1:1");
+    private static final Set<String> VOTERS = Set.of(LEADER.id());
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Loops loops = Loops.create(1);
@@ -67,7 +69,7 @@ final class LogReceiverTest {
 
     @Test
     void respondsToPipelinedRequestsInOrder() throws IOException {
-        receiver.follow(log, (_, _) -> {});
+        receiver.follow(log, VOTERS, (_, _) -> {});
         ByteArrayOutputStream requests = new ByteArrayOutputStream();
         ByteArrayOutputStream responses = new ByteArrayOutputStream();
         for (int index = 100; index < 110; index++) {
@@ -80,7 +82,7 @@ final class LogReceiverTest {
 
     @Test
     void discardsASnapshotAndContinuesAfterIt() throws IOException {
-        receiver.follow(log, (_, _) -> {});
+        receiver.follow(log, VOTERS, (_, _) -> {});
         byte[] state = new byte[1 << 20];
         InstallSnapshot snapshot = new InstallSnapshot(7, 500, 7, List.of(LEADER), 1, state.length);
 
@@ -93,7 +95,7 @@ final class LogReceiverTest {
 
     @Test
     void storesButDoesNotAcknowledgeTheEntriesOfAnUnconfirmedLeader() {
-        receiver.follow(log, (_, _) -> {
+        receiver.follow(log, VOTERS, (_, _) -> {
             throw new IOException("no majority");
         });
 
@@ -103,8 +105,21 @@ final class LogReceiverTest {
     }
 
     @Test
+    void ignoresTheEntriesAndTermOfAnotherCluster() throws IOException {
+        receiver.follow(log, VOTERS, (_, _) -> {});
+        RaftServer stranger = new RaftServer("stranger", "127.0.0.1:2");
+        byte[] request = RaftCodec.encode(stranger, AppendEntries.configuration(9, 900, 9, List.of(stranger)));
+        byte[] refusal = LeaderCodec.error("the sender is not one of this datacenter's voters");
+
+        assertThat(exchange(request, refusal.length)).isEqualTo(refusal);
+
+        assertThat(client.appendEntries(standby, entryAfter(100), TIMEOUT)).isEqualTo(new RaftResponse(7, true, 101));
+        assertThat(log.baseIndex()).isEqualTo(100);
+    }
+
+    @Test
     void leavesPraetorsOwnConnectionsAlone() throws IOException {
-        receiver.follow(log, (_, _) -> {});
+        receiver.follow(log, VOTERS, (_, _) -> {});
         byte[] handshake = {0, 0, 0, 1, 42};
 
         assertThat(exchange(handshake, handshake.length)).isEqualTo(handshake);
@@ -112,7 +127,7 @@ final class LogReceiverTest {
 
     @Test
     void acceptsNothingOnceTheLogIsClosed() throws IOException {
-        receiver.follow(log, (_, _) -> {});
+        receiver.follow(log, VOTERS, (_, _) -> {});
         client.appendEntries(standby, AppendEntries.heartbeat(7), TIMEOUT).requireSuccess();
 
         log.close("done");
