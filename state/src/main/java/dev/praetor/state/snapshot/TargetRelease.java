@@ -4,6 +4,7 @@ import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.entry.ControlledEntry;
 import dev.praetor.model.config.gateway.BoundAPIGatewayConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntryBuilder;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Skipped fields can change routes and permissions. {@link #losses} names them, so that Consul is not put in charge
  * of such a state. Its servers may still serve stale reads from it, so an intention that would lose a condition is
- * exported as a denial. Thread-safe.
+ * exported as a denial. A gateway or route is omitted if it would lose TLS, or match the opposite requests. Thread-safe.
  */
 public final class TargetRelease {
 
@@ -59,7 +60,7 @@ public final class TargetRelease {
     /** Returns the entry to export in place of a stored one, or null to omit it. */
     @Nullable
     ConfigEntry adapt(ConfigEntry entry) {
-        if (!entries.hasKind(entry.kind())) {
+        if (!entries.hasKind(entry.kind()) || isUnsafeWithoutItsOptions(entry)) {
             return null;
         }
         if (entry instanceof BoundAPIGatewayConfigEntry bound
@@ -75,6 +76,12 @@ public final class TargetRelease {
                             .toList());
         }
         return entry;
+    }
+
+    private boolean isUnsafeWithoutItsOptions(ConfigEntry entry) {
+        return entry instanceof ControlledEntry
+                && entries.missingOptions(entry).stream()
+                        .anyMatch(option -> option.endsWith("Invert") || option.contains("TLS"));
     }
 
     private SourceIntention enforceable(ServiceIntentionsConfigEntry intentions, SourceIntention source) {

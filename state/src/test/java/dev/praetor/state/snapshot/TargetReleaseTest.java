@@ -94,6 +94,18 @@ final class TargetReleaseTest {
     }
 
     @Test
+    void omitsAGatewayThatWouldLoseTlsAndARouteThatWouldBeReversed() {
+        TargetRelease release = consul("1.21.4");
+        ConfigEntry limited = entry("api-gateway", "'Defaults': {'MaxConnections': 1}");
+
+        assertThat(release.adapt(entry("api-gateway", "'TLS': {'Enabled': true}")))
+                .isNull();
+        assertThat(release.adapt(entry("http-route", "'Rules': [{'Matches': [{'Headers': [{'Invert': true}]}]}]")))
+                .isNull();
+        assertThat(release.adapt(limited)).isEqualTo(limited);
+    }
+
+    @Test
     void givesTheCurrentReleaseEverything() throws IOException {
         restore("full-1.21.4");
 

@@ -8,7 +8,9 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.text.Excerpt;
 import dev.praetor.model.migration.MigrationOptions;
 import dev.praetor.model.migration.MigrationOptionsCodec;
 import dev.praetor.model.migration.MigrationRequest;
@@ -84,7 +86,8 @@ record MigrationRoutes(PraetorCalls calls) {
     private Reply<Response> resolve(Request request) {
         ResolveOptions options = JsonBody.strict(request, ResolveOptionsCodec.INSTANCE, JsonBody.DECODE_FAILED);
         if (!ResolveOptions.isSide(options.keep())) {
-            throw new HttpError(400, "Keep must be consul or praetor, but is \"" + options.keep() + "\"");
+            throw new HttpError(
+                    400, "Keep must be consul or praetor, but is " + GoQuote.quote(Excerpt.of(options.keep())));
         }
         if (!options.acceptDataLoss()) {
             throw new HttpError(400, "The writes that only the other side has are lost; set AcceptDataLoss to confirm");
