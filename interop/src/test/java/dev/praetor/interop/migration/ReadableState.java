@@ -42,13 +42,14 @@ final class ReadableState {
             ".*\\b" + Probes.BUSY + "-.*",
             "/v1/(operator/usage|internal/ui/catalog-overview) .*",
             ".*\\[" + KeyWriters.PREFIX + "]\\.InstanceCount",
-            // The peering's stream is a new one, on which the imported instance is written again.
+            // The peering's stream is a new one, and the peering and its imports may be written again.
             ".*\\.StreamStatus\\.Last.*",
+            "/v1/peering.*ModifyIndex",
             ".*(peer=other|/ui/nodes) \\[db-node.*ModifyIndex",
             // These describe the response: the server that sent it, and its query index.
             ".*\\.ResolvedByAgent|/v1/internal/federation-state/dc1 \\.Index",
             // Snapshots omit the services of gateways, so both products derive them again.
-            "/v1/catalog/gateway-services/.*(Create|Modify)Index",
+            "/v1/catalog/gateway-services/.*(CreateIndex|ModifyIndex|ServiceKind)",
             // Consul removes duplicates by ID, which only legacy intentions have, and so lists just the first.
             "/v1/internal/ui/gateway-intentions/ingress \\[ #2].*",
             // The takeover changes and restores the addresses of Consul's servers, for the peer.
