@@ -152,8 +152,7 @@ final class ReadableState {
     /** Names each value by its path. List elements are named by their identity, so that new ones shift no others. */
     private static void flatten(String name, JsonNode value, Map<String, String> values) {
         if (value.isEmpty()) {
-            // A Consul client agent shows null instead of {} here if the response comes from Praetor.
-            values.put(name, value.isNull() && name.endsWith(".ServiceMeta") ? "{}" : value.toString());
+            values.put(name, value.toString());
         } else if (value.isObject()) {
             value.properties().forEach(field -> flatten(name + "." + field.getKey(), field.getValue(), values));
         } else {

@@ -6,12 +6,21 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
+import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.request.SessionSpecificRequest;
 import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
+import dev.praetor.model.txn.TxnKVOp;
+import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.SessionMethods;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
@@ -60,6 +69,34 @@ class RestoreUnderWatchTest {
                     .isGreaterThan(added.meta().index());
             assertThat(watchMissing.value().meta().index())
                     .isGreaterThan(missing.meta().index());
+        }
+    }
+
+    @Test
+    void theIndexOfARestoredKeyWorksForOneCheckAndSet() throws IOException {
+        try (TestServer server = new TestServer()) {
+            server.put("a", "old");
+            server.put("b", "old");
+            restore(server, state(server), step -> {});
+            IndexedDirEntries read = server.get("a");
+            DirEntry a = DirEntryBuilder.from(read.entries().getFirst())
+                    .raftIndex(new RaftIndex(0, read.meta().index()))
+                    .value(Bytes.of("new"))
+                    .build();
+            KVSRequest cas = new KVSRequest("", "cas", a, TestServer.NO_TOKEN);
+            TxnOp delete = new TxnOp(
+                    new TxnKVOp(
+                            "delete-cas",
+                            DirEntryBuilder.from(a).key(Bytes.of("b")).build()),
+                    null,
+                    null,
+                    null,
+                    null);
+
+            assertThat(server.call(KvMethods.APPLY, cas)).isTrue();
+            assertThat(server.call(KvMethods.APPLY, cas)).isFalse();
+            server.call(TxnMethods.APPLY, new TxnRequest("", List.of(delete), TestServer.NO_TOKEN));
+            assertThat(server.get("b").entries()).isNull();
         }
     }
 

@@ -12,6 +12,8 @@ import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.OrderedTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /** Joins service instances with their nodes and checks. */
 final class Instances {
@@ -73,7 +75,7 @@ final class Instances {
                 service.address(),
                 service.taggedAddresses(),
                 weights == null ? new Weights(1, 1) : weights,
-                service.meta(),
+                Objects.requireNonNullElse(service.meta(), Map.of()),
                 service.port(),
                 service.ports(),
                 service.socketPath(),

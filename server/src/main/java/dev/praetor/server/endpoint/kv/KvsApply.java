@@ -31,7 +31,11 @@ public record KvsApply(Proposals proposals, LockDelays lockDelays) implements Se
                 && lockDelays.remaining(request.dirEnt().key()).isPositive()) {
             return Reply.of(Responses.unshared(false));
         }
-        KVSRequest command = new KVSRequest(request.datacenter(), request.op(), request.dirEnt(), Responses.NO_TOKEN);
+        KVSRequest command = new KVSRequest(
+                request.datacenter(),
+                request.op(),
+                RestoredCas.translate(request.dirEnt(), proposals.state()),
+                Responses.NO_TOKEN);
         return proposals
                 .by(permissions)
                 .propose(MessageType.KVS, command, "raft apply failed: ")

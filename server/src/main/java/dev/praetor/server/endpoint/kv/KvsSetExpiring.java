@@ -29,7 +29,8 @@ record KvsSetExpiring(Proposals proposals, Clock clock) implements ServiceMethod
                 .by(permissions)
                 .propose(
                         KeyTtlCommands.SET_EXPIRING_KEY,
-                        new SetExpiringKey(request.dirEnt(), request.cas(), deadline),
+                        new SetExpiringKey(
+                                RestoredCas.translate(request.dirEnt(), proposals.state()), request.cas(), deadline),
                         "raft apply failed: ")
                 .map(applied -> RpcResponse.written(Boolean.TRUE.equals(applied.result()), applied.index()));
     }

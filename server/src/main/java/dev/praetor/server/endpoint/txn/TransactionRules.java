@@ -26,6 +26,7 @@ import dev.praetor.server.endpoint.catalog.CatalogRegister;
 import dev.praetor.server.endpoint.catalog.NodeRules;
 import dev.praetor.server.endpoint.catalog.ServiceRules;
 import dev.praetor.server.endpoint.kv.KeyPermissions;
+import dev.praetor.server.endpoint.kv.RestoredCas;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.session.GetSession;
@@ -86,6 +87,7 @@ final class TransactionRules {
         for (int index = 0; index < operations.size(); index++) {
             try {
                 TxnOp operation = prepare(operations.get(index), new StoredPermissions(permissions, dryRun.state()));
+                operation = withStoredIndex(operation, state);
                 prepared.add(operation);
                 if (readsState) {
                     dryRun.assume(operation);
@@ -95,6 +97,13 @@ final class TransactionRules {
             }
         }
         return new Prepared(List.copyOf(prepared), List.copyOf(errors));
+    }
+
+    private static TxnOp withStoredIndex(TxnOp operation, StateSnapshot state) {
+        TxnKVOp kv = operation.kv();
+        return kv == null
+                ? operation
+                : new TxnOp(new TxnKVOp(kv.verb(), RestoredCas.translate(kv.dirEnt(), state)), null, null, null, null);
     }
 
     /** If an operation sets several types, the first one runs. */
