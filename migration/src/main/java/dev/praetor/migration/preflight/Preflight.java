@@ -162,6 +162,29 @@ public final class Preflight {
     }
 
     /**
+     * Checks that the standbys of a federated datacenter will reach the other datacenters. Until the takeover, Consul
+     * forwards those requests for them, so a blocked WAN port would go unnoticed.
+     *
+     * @param datacenters the datacenters that Consul knows
+     * @param wan the WAN pool as a standby sees it
+     */
+    static Finding wanPool(List<String> datacenters, List<LanAgent> lan, List<LanAgent> wan) {
+        Set<String> joined = wan.stream().anyMatch(LanAgent::isConsulServer)
+                ? wan.stream().filter(LanAgent::isStandby).map(LanAgent::id).collect(Collectors.toSet())
+                : Set.of();
+        List<String> missing = lan.stream()
+                .filter(agent -> agent.isStandby() && !joined.contains(agent.id()))
+                .map(LanAgent::name)
+                .toList();
+        return datacenters.size() > 1 && !missing.isEmpty()
+                ? Finding.fail(
+                        "federation",
+                        "These standbys have not joined Consul's WAN pool: " + Names.join(missing),
+                        "Open their ports.serf_wan to Consul's servers, and try again")
+                : Finding.ok("federation", "The standbys can reach the other datacenters");
+    }
+
+    /**
      * Checks for mesh topologies that a takeover would break or has not been tested with.
      *
      * @param enrollsWithSecondaryCa whether client agents get their certificates from a secondary's built-in CA. Those

@@ -12,9 +12,11 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.IndexedFederationStates;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.FederationMethods;
@@ -52,6 +54,10 @@ public record RpcPreflight(ServerContext context, ConsulServers consul, ServerAd
         require(
                 Preflight.servers(agents, consul.peers(server, options)),
                 Preflight.standbys(agents),
+                Preflight.wanPool(
+                        consul.query(server, CatalogMethods.LIST_DATACENTERS, new DatacentersRequest(options)),
+                        agents,
+                        members(context.pools().wan())),
                 Preflight.ca(provider),
                 Preflight.topology(peersThroughGateways(options), enrollsInSecondary && provider.equals("consul")),
                 Preflight.federation(gatewayMeta(consul.query(server, FederationMethods.LIST, request))));

@@ -44,6 +44,18 @@ final class PreflightTest {
         assertThat(Preflight.refusal(List.of(finding))).get().asString().contains(reason);
     }
 
+    @Test
+    void aFederatedDatacenterNeedsItsStandbysInConsulsWanPool() {
+        List<LanAgent> both = List.of(LEADER, STANDBY);
+        List<String> federated = List.of("dc1", "dc2");
+
+        assertFails(Preflight.wanPool(federated, both, List.of(STANDBY)), "WAN pool: p1");
+        assertFails(Preflight.wanPool(federated, both, List.of(LEADER)), "WAN pool: p1");
+        assertThat(Preflight.refusal(List.of(
+                        Preflight.wanPool(federated, both, both), Preflight.wanPool(List.of("dc1"), both, List.of()))))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "consul, 1.21.4+ent:abc, Enterprise",

@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Joins this datacenter's servers to the WAN pool, so that once one server has joined the others follow (flood join;
  * wire-gossip.md section 10). Checks for missing servers every minute and whenever a server joins the LAN pool. Skips
- * non-Praetor servers.
+ * non-Praetor servers, except during a migration: Consul flood-joins a server only when it joins the LAN pool and once
+ * a minute, and a standby advertises itself later than it joins.
  *
  * <p>Thread-safe. The lock is not held while calling other code.
  */
@@ -41,6 +42,7 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
     private final PoolHub lanEvents;
     private final Pool wan;
     private final Timers timers;
+    private final boolean besideConsul;
 
     @GuardedBy("this")
     private boolean closed;
@@ -48,7 +50,9 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
     @GuardedBy("this")
     private Timers.@Nullable Timeout next;
 
-    public WanFloodJoiner(String datacenter, Pool lan, PoolHub lanEvents, Pool wan, Timers timers) {
+    public WanFloodJoiner(
+            String datacenter, Pool lan, PoolHub lanEvents, Pool wan, Timers timers, boolean besideConsul) {
+        this.besideConsul = besideConsul;
         this.datacenter = datacenter;
         this.lan = lan;
         this.lanEvents = lanEvents;
@@ -75,7 +79,7 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
         if (isClosed()) {
             return;
         }
-        for (String address : missing(datacenter, lan.members(), wan.members())) {
+        for (String address : missing(datacenter, lan.members(), wan.members(), besideConsul)) {
             wan.join(List.of(address), true).whenDone(outcome -> {
                 if (outcome instanceof Outcome.Failure<Integer>(Throwable cause)) {
                     LOG.atDebug()
@@ -95,7 +99,7 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
      * @param wan the members of the WAN pool
      * @return addresses for {@link dev.praetor.gossip.Pool#join}, each as {@code node.dc/ip:port}
      */
-    static List<String> missing(String datacenter, List<Member> lan, List<Member> wan) {
+    static List<String> missing(String datacenter, List<Member> lan, List<Member> wan, boolean besideConsul) {
         Set<String> known = new HashSet<>();
         for (Member member : wan) {
             ServerMember server = ServerMember.of(member);
@@ -109,7 +113,7 @@ public final class WanFloodJoiner implements PoolListener, AutoCloseable {
             if (server == null
                     || server.status() != MemberStatus.ALIVE
                     || !server.datacenter().equals(datacenter)
-                    || !PraetorTag.isSet(member)
+                    || !(besideConsul || PraetorTag.isSet(member))
                     || known.contains(server.name())
                     || server.wanJoinPort() <= 0) {
                 continue;

@@ -128,7 +128,14 @@ class AdmissionTest {
                                 with(praetorServer("s4", "4"), "wan_join_port", "0"),
                                 server("s6", "6"),
                                 client("c1", "5")),
-                        List.of(wanMember, other)))
+                        List.of(wanMember, other),
+                        false))
                 .containsExactly("s2.dc1/127.0.0.9:8302");
+        List<Member> consul = List.of(with(server("s3", "3"), "wan_join_port", "8302"));
+        assertThat(WanFloodJoiner.missing("dc1", consul, List.of(), false)).isEmpty();
+        assertThat(WanFloodJoiner.missing("dc1", consul, List.of(), true))
+                .singleElement()
+                .asString()
+                .startsWith("s3.dc1/");
     }
 }

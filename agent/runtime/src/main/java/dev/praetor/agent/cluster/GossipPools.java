@@ -146,7 +146,13 @@ public final class GossipPools implements AutoCloseable {
                 ? null
                 : new WanJoin(
                         retryJoin(wanPlan(config), wan, () -> {}, timers, fatal),
-                        new WanFloodJoiner(datacenter, lan, events, wan, timers),
+                        new WanFloodJoiner(
+                                datacenter,
+                                lan,
+                                events,
+                                wan,
+                                timers,
+                                config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)),
                         wan,
                         federation);
         Runnable attempted = () -> {
