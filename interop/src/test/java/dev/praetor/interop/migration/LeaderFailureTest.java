@@ -3,6 +3,7 @@ package dev.praetor.interop.migration;
 import static dev.praetor.interop.migration.MigratingDatacenter.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.io.CleanupMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -23,7 +24,7 @@ final class LeaderFailureTest {
     private static final String SELECTED = System.getProperty("praetor.migration.steps", ".*");
     private static final String FAST_ELECTIONS = "performance { raft_multiplier = 3 }";
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
     @Test

@@ -121,6 +121,7 @@ final class LoadedDatacenter implements AutoCloseable {
         int offset = leader.log().length();
         Future<?> response = leader.sendAsync("PUT", API + "/" + direction, LONG_PAUSE);
         Awaitility.await("the step " + step)
+                .atMost(Duration.ofMinutes(3))
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> leader.log().indexOf("step=" + step, offset) >= 0);

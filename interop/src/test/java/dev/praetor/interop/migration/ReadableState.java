@@ -52,6 +52,9 @@ final class ReadableState {
             "/v1/catalog/gateway-services/.*(CreateIndex|ModifyIndex|ServiceKind)",
             // Consul removes duplicates by ID, which only legacy intentions have, and so lists just the first.
             "/v1/internal/ui/gateway-intentions/ingress \\[ #2].*",
+            // Praetor has the built-in policies of Consul 1.21, so these change as in an upgrade from 1.15.
+            "/v1/acl/policies \\[builtin/global-read-only .*",
+            ".*\\.ExpandedPolicies\\[synthetic-policy-.*]\\.(Description|Hash)",
             // The takeover changes and restores the addresses of Consul's servers, for the peer.
             ".*\\[dc1-consul\\d.*ModifyIndex");
 
