@@ -3,12 +3,12 @@ package dev.praetor.interop.migration;
 import static dev.praetor.interop.migration.MigratingDatacenter.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.io.CleanupMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
