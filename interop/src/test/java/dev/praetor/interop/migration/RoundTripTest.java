@@ -68,6 +68,11 @@ final class RoundTripTest {
 
             datacenter.consul.forEach(Machine::start);
             datacenter.awaitReady();
+            for (Machine server : datacenter.consul) {
+                // Its anti-entropy would otherwise change the catalog between the two readings.
+                eventually(() -> assertThat(client.get("/v1/catalog/node/" + server.name()))
+                        .contains("lan_ipv4"));
+            }
             state.assertUnchangedBy(() -> {
                 datacenter.move("back");
                 peering.verify("back");
