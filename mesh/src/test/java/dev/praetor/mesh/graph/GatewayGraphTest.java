@@ -120,8 +120,8 @@ final class GatewayGraphTest {
         writeRoute("r500", "h500.localhost", "/new", "a");
         settle();
 
-        // The route, its outline, its virtual host, the route configuration and the summary.
-        assertThat(graph.computations() - before).isEqualTo(5);
+        // The route, its outline, its problems, its virtual host, the route configuration and the summary.
+        assertThat(graph.computations() - before).isEqualTo(6);
     }
 
     private void change(Random random) {

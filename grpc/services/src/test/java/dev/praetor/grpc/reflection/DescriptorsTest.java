@@ -209,6 +209,10 @@ final class DescriptorsTest {
             if (UNUSED.contains(type.getName() + "." + field.getName()) || field.getContainingOneof() != null) {
                 continue;
             }
+            if (type.getName().equals("NodeService") && field.getName().equals("Ports")) {
+                // These are also written in an older layout; see ServicePortProtoTest.
+                continue;
+            }
             if (field.isRepeated()) {
                 for (int count = random.nextInt(depth > 8 ? 1 : 3); count > 0; count--) {
                     message.addRepeatedField(
@@ -218,10 +222,7 @@ final class DescriptorsTest {
                 message.setField(field, value(field, depth));
             }
         }
-        if (type.getName().equals("NodeService") && message.getRepeatedFieldCount(type.findFieldByName("Ports")) > 0) {
-            // Decoding would fill in a missing port from the named ports.
-            message.setField(type.findFieldByName("Port"), 8080);
-        }
+
         type.getOneofs().forEach(oneof -> {
             FieldDescriptor field = oneof.getField(random.nextInt(oneof.getFieldCount()));
             message.setField(field, value(field, depth));
