@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps that need special handling. {@code golden-differs.txt} lists deliberate differences, and
- * {@code golden-waits.txt} lists reads that must wait for background work. Each file describes its line format.
- * Immutable.
+ * The steps that need special handling. {@code golden-differs.txt} lists deliberate differences,
+ * {@code golden-waits.txt} lists reads that must wait for background work, and {@code golden-races.txt} lists values that
+ * depend on a race. Each file describes its line format. Immutable.
  */
 final class ListedSteps {
 
@@ -32,6 +32,7 @@ final class ListedSteps {
 
     private final Map<String, Divergence> divergences = new HashMap<>();
     private final Map<String, String> awaited = new HashMap<>();
+    private final Map<String, String> races = new HashMap<>();
 
     private ListedSteps(List<String> divergenceFiles) {
         for (String file : divergenceFiles) {
@@ -40,13 +41,14 @@ final class ListedSteps {
             }
         }
         lines("golden-waits.txt", WAIT).forEach(line -> awaited.put(line.group(1), line.group(2)));
+        lines("golden-races.txt", WAIT).forEach(line -> races.put(line.group(1), line.group(2)));
     }
 
     static ListedSteps forPraetor() {
         return new ListedSteps(List.of("golden-differs.txt"));
     }
 
-    /** Returns only the waits: another binary must match every recorded response. */
+    /** Returns only the waits and races: another binary must match every recorded response. */
     static ListedSteps forOtherBinary() {
         return new ListedSteps(List.of());
     }
@@ -75,6 +77,22 @@ final class ListedSteps {
     @Nullable
     String awaited(String step) {
         return awaited.get(step);
+    }
+
+    /** Returns a step's JSON response, with the value that depends on a race masked in a copy. */
+    @Nullable
+    Object withoutRace(String step, @Nullable Object json) {
+        String path = races.get(step);
+        if (path == null) {
+            return json;
+        }
+        try {
+            Object copy = Json.parse(Json.write(json));
+            Paths.mask(copy, List.of(path.split("\\.", -1)));
+            return copy;
+        } catch (Json.Malformed e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Returns the known divergence of a step, or null if the step must match the recording. */

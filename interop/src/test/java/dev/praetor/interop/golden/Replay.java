@@ -203,10 +203,12 @@ final class Replay {
         return String.valueOf(step.containsKey("http") ? step.get("http") : step.get("until"));
     }
 
-    private static Outcome compare(String key, Map<String, @Nullable Object> step, Map<String, @Nullable Object> got) {
+    private Outcome compare(String key, Map<String, @Nullable Object> step, Map<String, @Nullable Object> got) {
         Object expected = step.get("expect");
         Map<String, @Nullable Object> want =
                 expected == null ? new LinkedHashMap<>() : new LinkedHashMap<>(Paths.map(expected));
+        want.computeIfPresent("json", (_, json) -> listed.withoutRace(key, json));
+        got.computeIfPresent("json", (_, json) -> listed.withoutRace(key, json));
         if (Boolean.TRUE.equals(step.get("sort")) && want.containsKey("json") && got.containsKey("json")) {
             // Sort again: both were first sorted with unmasked indexes, which differ between implementations.
             want.put("json", Masks.sorted(want.get("json")));
