@@ -60,7 +60,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A standby's relay between many agents and three servers that stand in for Consul's. */
+/** Tests a standby's relay between many agents and three simulated Consul servers. */
 final class RelayedFleetTest {
     private static final String SUBSCRIBE = "subscribe.StateChangeSubscription/Subscribe";
     private static final String LOGIN = "hashicorp.consul.acl.ACLService/Login";
