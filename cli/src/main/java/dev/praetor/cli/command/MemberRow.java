@@ -62,6 +62,8 @@ record MemberRow(String name, String address, String status, Map<String, String>
         return switch (tag("role")) {
             case "consul" -> "server";
             case "node" -> "client";
+            // A live server with this role serves no agents yet. One that stopped meanwhile keeps the role.
+            case "praetor-reserved" -> status.equals("alive") ? "unknown" : "server";
             default -> "unknown";
         };
     }

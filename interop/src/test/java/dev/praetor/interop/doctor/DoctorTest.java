@@ -257,10 +257,10 @@ final class DoctorTest {
 
     /** Removes a stopped server from Raft, as autopilot would. */
     private static void remove(Node server, String name, Doctor doctor) {
-        // A restarted server is back in Raft before gossip has its role, and force-leave needs that to remove the peer.
-        awaitStatus(doctor, name, "alive +server");
+        // Raft can notice a restart before gossip does, and a late "alive" message undoes force-leave.
+        awaitStatus(doctor, name, "alive");
         server.close();
-        awaitStatus(doctor, name, "failed");
+        awaitStatus(doctor, name, "failed +server");
         doctor.prepare("force-leave", name);
         eventually(() ->
                 assertThat(doctor.prepare("operator", "raft", "list-peers")).doesNotContain("\n" + name));

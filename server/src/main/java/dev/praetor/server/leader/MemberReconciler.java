@@ -285,7 +285,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             done.accept(true);
             return;
         }
-        ServerMember server = ServerMember.of(member);
+        ServerMember server = peers.serverOf(member);
         boolean isLocalAgent = member.tag("dc").equals(datacenter)
                 && (server != null || member.tag("role").equals("node"));
         if (!isLocalAgent) {
@@ -309,7 +309,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         switch (member.status()) {
             case ALIVE -> handleAlive(member, server, done);
             case FAILED -> handleFailed(MemberEntry.of(member, server), done);
-            case LEFT -> handleLeft(member.name(), member.tag("id"), server != null, "left", done);
+            case LEFT -> handleLeft(member.name(), member.tag("id"), peers.contains(member), "left", done);
             case LEAVING, NONE -> done.accept(true);
         }
     }

@@ -14,6 +14,7 @@ import dev.praetor.server.members.ServerRule;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.table.Names;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,22 @@ final class RaftPeers {
         this.lan = lan;
         this.rule = rule;
         this.removal = new PeerRemoval(consensus, self);
+    }
+
+    /** Returns whether a member's node ID is in the Raft configuration, whatever role it advertises. */
+    boolean contains(dev.praetor.gossip.Member member) {
+        return removal.isMember(member.tag("id"));
+    }
+
+    /**
+     * Parses a member as a server, or returns null. A server has the reserved role for a moment after each start, and
+     * keeps it in gossip if it stops then. So that role only keeps a live server from becoming a peer.
+     */
+    @Nullable
+    ServerMember serverOf(dev.praetor.gossip.Member member) {
+        return member.status() != MemberStatus.ALIVE || contains(member)
+                ? ServerMember.ofPeer(member)
+                : ServerMember.of(member);
     }
 
     /**
@@ -148,8 +165,22 @@ final class RaftPeers {
                 });
     }
 
-    /** Removes a server that left if it is still a peer. This server never removes itself. */
+    /**
+     * Removes a server that left if it is still a peer, unless it has returned under another name. This server never
+     * removes itself.
+     */
     void onLeave(String id, Consumer<Boolean> done) {
+        if (removal.isMember(id) && isLiveServer(id)) {
+            done.accept(true);
+            return;
+        }
         removal.remove(id, done);
+    }
+
+    private boolean isLiveServer(String id) {
+        return lan.members().stream()
+                .anyMatch(member -> member.status() == MemberStatus.ALIVE
+                        && member.tag("id").equals(id)
+                        && ServerMember.ofPeer(member) != null);
     }
 }

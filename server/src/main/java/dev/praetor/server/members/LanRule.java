@@ -94,7 +94,7 @@ public record LanRule(String datacenter, String nodeName, String nodeId, Boolean
     }
 
     private @Nullable String otherDatacenter(Member member) {
-        boolean isAgent = member.tag("role").equals("node") || ServerMember.of(member) != null;
+        boolean isAgent = member.tag("role").equals("node") || ServerMember.ofPeer(member) != null;
         String other = member.tag("dc");
         return !isAgent || other.equals(datacenter) ? null : "part of wrong datacenter '" + other + "'";
     }

@@ -49,7 +49,7 @@ record Witnesses(Pool lan, String datacenter) {
     Set<String> servers(String cluster) {
         return lan.members().stream()
                 .filter(member -> !ClusterIds.supersedes(cluster, member.tag(RaftClusters.TAG)))
-                .map(ServerMember::of)
+                .map(ServerMember::ofPeer)
                 .filter(Objects::nonNull)
                 .filter(server ->
                         server.datacenter().equals(datacenter) && !server.id().isEmpty())

@@ -302,6 +302,95 @@ class MemberReconcilerTest {
         assertThat(node(server, "server-9")).isNull();
     }
 
+    private static dev.praetor.gossip.Member startingServer(String name) {
+        return FakeGossip.server(name, ID, 8309, Map.of("role", "praetor-reserved"));
+    }
+
+    private static List<String> peers(TestServer server) {
+        return server.node.consensus().members().stream().map(Member::id).toList();
+    }
+
+    @Test
+    void peerThatStopsBeforeItAdvertisesItsRoleIsStillAServer() {
+        TestServer server = leader();
+        gossip.alive(FakeGossip.server("server-9", ID, 8309, Map.of()));
+        gossip.alive(startingServer("server-9"));
+
+        gossip.failed("server-9");
+        assertThat(serfHealth(server, "server-9").status()).isEqualTo("critical");
+
+        gossip.alive(startingServer("server-9"));
+        assertThat(serfHealth(server, "server-9").status()).isEqualTo("passing");
+        assertThat(CatalogReads.service(server.node.consensus().snapshot(), "server-9", "consul"))
+                .isNotNull();
+
+        gossip.failed("server-9");
+        gossip.left("server-9");
+        assertThat(peers(server)).containsExactly(TestServer.ID);
+        assertThat(node(server, "server-9")).isNull();
+    }
+
+    @Test
+    void autopilotRemovesAPeerThatStoppedBeforeItAdvertisedItsRole() {
+        TestServer server = leader();
+        gossip.alive(FakeGossip.server("server-9", ID, 8309, Map.of()));
+        gossip.alive(startingServer("server-9"));
+        gossip.failed("server-9");
+
+        server.advance(Duration.ofMinutes(2));
+
+        assertThat(gossip.status("server-9")).isEqualTo(MemberStatus.LEFT);
+        assertThat(peers(server)).containsExactly(TestServer.ID);
+        assertThat(node(server, "server-9")).isNull();
+    }
+
+    @Test
+    void formerPeerThatNeverAdvertisedItsRoleAgainIsDeregistered() {
+        TestServer server = leader();
+        gossip.alive(FakeGossip.server("server-9", ID, 8309, Map.of()));
+        gossip.alive(startingServer("server-9"));
+        gossip.failed("server-9");
+        server.node.consensus().removeMember(ID);
+
+        gossip.left("server-9");
+
+        assertThat(node(server, "server-9")).isNull();
+    }
+
+    @Test
+    void newServerIsNeitherAddedNorRegisteredBeforeItAdvertisesItsRole() {
+        TestServer server = leader();
+        gossip.alive(startingServer("server-9"));
+        assertThat(peers(server)).containsExactly(TestServer.ID);
+        gossip.failed("server-9");
+        assertThat(node(server, "server-9")).isNull();
+    }
+
+    @Test
+    void peerThatReturnedAsAClientIsRemovedWhenItLeaves() {
+        TestServer server = leader();
+        gossip.alive(FakeGossip.server("former", ID, 8309, Map.of()));
+        gossip.alive(FakeGossip.client("former", ID));
+        gossip.left("former");
+        assertThat(peers(server)).containsExactly(TestServer.ID);
+    }
+
+    @Test
+    void oldNameOfALivePeerDoesNotRemoveIt() {
+        TestServer server = leader();
+        gossip.alive(FakeGossip.client("old", ID));
+        gossip.failed("old");
+        gossip.alive(FakeGossip.server("new", ID, 8309, Map.of()));
+        // Without the node, the catalog cannot tell who has the ID.
+        server.call(
+                CatalogMethods.DEREGISTER,
+                new dev.praetor.model.request.DeregisterRequest("", "new", "", "", "", TestServer.NO_TOKEN));
+
+        gossip.left("old");
+
+        assertThat(peers(server)).contains(ID);
+    }
+
     @Test
     void twoServersInBootstrapModeDoNotBecomeOneCluster() {
         TestServer server = leader();

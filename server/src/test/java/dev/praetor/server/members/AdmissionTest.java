@@ -30,6 +30,8 @@ class AdmissionTest {
                 .isEqualTo("Member 'c2' part of wrong datacenter 'dc9'");
         assertThat(lan.reject(List.of(with(server("s2", "id-3"), "dc", "dc9"))))
                 .isEqualTo("Member 's2' part of wrong datacenter 'dc9'");
+        assertThat(lan.reject(List.of(with(with(server("s3", "id-4"), "dc", "dc9"), "role", "praetor-reserved"))))
+                .isEqualTo("Member 's3' part of wrong datacenter 'dc9'");
     }
 
     @Test

@@ -29,6 +29,7 @@ import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.join.GossipView;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.join.QuorumGuard;
+import dev.praetor.server.members.Advertisement;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.join.JoinStateModule;
@@ -216,7 +217,7 @@ record Enrollments(ServerContext context) {
     private Stream<Member> servers() {
         return context.pools().lan().members().stream()
                 .filter(member -> member.status() != MemberStatus.LEFT
-                        && member.tag("role").equals(Pools.SERVER_ROLE));
+                        && (member.tag("role").equals(Pools.SERVER_ROLE) || Advertisement.isReserved(member)));
     }
 
     private ACLToken newToken(EnrolledNode node) {
