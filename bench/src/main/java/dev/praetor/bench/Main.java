@@ -3,6 +3,7 @@ package dev.praetor.bench;
 import dev.praetor.bench.load.Https;
 import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.report.Runs;
 import dev.praetor.bench.report.Table;
 import dev.praetor.bench.scenario.Agentless;
 import dev.praetor.bench.scenario.ClientMemory;
@@ -20,7 +21,9 @@ import dev.praetor.bench.subject.Servers;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Benchmarks one executable or address, or two side by side, and prints a table. See {@link Options#USAGE}. */
 public final class Main {
@@ -37,8 +40,7 @@ public final class Main {
             System.exit(2);
             return;
         }
-        Table table =
-                new Table(options.subjects().stream().map(Options.Subject::name).toList());
+        Table table = emptyTable(options);
         List<String> failed = measureProduction(options, table);
         failed.addAll(measureMigration(options, table));
         if (options.servers() == 0) {
@@ -77,20 +79,41 @@ public final class Main {
     private static List<String> measureProduction(Options options, Table table) throws InterruptedException {
         List<String> failed = new ArrayList<>();
         for (Production scenario : Production.values()) {
-            if (!options.isSelected(scenario.label())) {
-                continue;
+            if (options.isSelected(scenario.label())) {
+                failed.addAll(measureRuns(scenario, options, table));
             }
+        }
+        return failed;
+    }
+
+    /** Alternates between the subjects, so that drift in machine speed affects both equally. */
+    private static List<String> measureRuns(Production scenario, Options options, Table table)
+            throws InterruptedException {
+        List<String> failed = new ArrayList<>();
+        Map<String, Runs> results = new LinkedHashMap<>();
+        int count = options.production().runs();
+        for (int number = 1; number <= count; number++) {
+            Table progress = emptyTable(options);
             for (Options.Subject subject : options.executables()) {
-                String run = scenario.label() + " on " + subject.name();
+                String run = scenario.label() + " on " + subject.name() + (count > 1 ? " (run " + number + ")" : "");
                 System.err.println(run);
                 Production.Outcome outcome = scenario.measure(subject.location(), options.production());
-                table.add(subject.name(), outcome.results());
+                results.computeIfAbsent(subject.name(), _ -> new Runs()).add(outcome.results());
+                progress.add(subject.name(), outcome.results());
                 if (!outcome.passed()) {
                     failed.add(run);
                 }
             }
+            if (count > 1) {
+                progress.print(System.err);
+            }
         }
+        results.forEach((subject, runs) -> table.add(subject, runs.summary()));
         return failed;
+    }
+
+    private static Table emptyTable(Options options) {
+        return new Table(options.subjects().stream().map(Options.Subject::name).toList());
     }
 
     /** Returns the names of the runs that failed. */

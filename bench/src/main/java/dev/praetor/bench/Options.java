@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,8 @@ record Options(
                          production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
           -endurance=N   duration of production-endurance, in seconds (default 600)
           -scale=F       factor for the amount of data in agentless and the production scenarios (default 1)
-          -rate=N        requests per second in the production scenarios (default 600)
+          -rate=N        requests per second in the production scenarios (default 600; production-clients: 400)
+          -runs=N        run the production scenarios N times on each subject, and report medians (default 1)
           -cgroup=DIR    a writable cgroup with the cpu controller, in which start-limited creates its own
           -watchers=N    number of blocking queries on one key (default 4000)
           -rounds=N      number of unmeasured writes that wake all watchers first (default 40)
@@ -142,7 +144,8 @@ record Options(
         EtcdWrites etcd = null;
         Duration endurance = Duration.ofMinutes(10);
         double scale = 1;
-        int rate = 600;
+        OptionalInt rate = OptionalInt.empty();
+        int runs = 1;
         Path cgroup = null;
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
@@ -171,7 +174,9 @@ record Options(
             } else if (argument.startsWith("-scale=")) {
                 scale = Double.parseDouble(value);
             } else if (argument.startsWith("-rate=")) {
-                rate = Integer.parseInt(value);
+                rate = OptionalInt.of(Integer.parseInt(value));
+            } else if (argument.startsWith("-runs=")) {
+                runs = Integer.parseInt(value);
             } else if (argument.startsWith("-cgroup=")) {
                 cgroup = Path.of(value);
             } else if (argument.equals("-durable")) {
@@ -184,6 +189,9 @@ record Options(
         }
         if (subjects.isEmpty() || subjects.size() > 2) {
             throw new IllegalArgumentException("expected one or two subjects, got " + subjects.size());
+        }
+        if (runs < 1 || rate.orElse(1) < 1) {
+            throw new IllegalArgumentException("-runs and -rate must be at least 1");
         }
         if (scenarios.contains("start-limited") && cgroup == null) {
             throw new IllegalArgumentException("start-limited requires -cgroup");
@@ -212,7 +220,8 @@ record Options(
                         seconds < 0 ? PRODUCTION_TIME : time,
                         endurance,
                         scale,
-                        rate),
+                        rate,
+                        runs),
                 cgroup);
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.bench.scenario.Load;
 import dev.praetor.bench.scenario.Production;
@@ -8,6 +9,7 @@ import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class OptionsTest {
@@ -45,7 +47,24 @@ class OptionsTest {
                 .containsExactly(Production.SMALL, Production.LARGE);
         assertThat(named.production())
                 .isEqualTo(new Production.Settings(
-                        Duration.ofMinutes(1), Duration.ofSeconds(7), Duration.ofMinutes(10), 1, 600));
+                        Duration.ofMinutes(1),
+                        Duration.ofSeconds(7),
+                        Duration.ofMinutes(10),
+                        1,
+                        OptionalInt.empty(),
+                        1));
+    }
+
+    @Test
+    void acceptsOnlyPositiveRunsAndRates() {
+        Production.Settings settings =
+                Options.parse(List.of("-runs=3", "-rate=50", "./praetor")).production();
+        assertThat(settings.runs()).isEqualTo(3);
+        assertThat(settings.rate()).hasValue(50);
+        for (String option : List.of("-runs=0", "-rate=0")) {
+            assertThatThrownBy(() -> Options.parse(List.of(option, "./praetor")))
+                    .hasMessage("-runs and -rate must be at least 1");
+        }
     }
 
     @Test

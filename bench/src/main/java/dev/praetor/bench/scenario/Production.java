@@ -5,6 +5,7 @@ import dev.praetor.bench.load.LoadBalancer;
 import dev.praetor.bench.load.OpenLoop;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.MachineTime;
 import dev.praetor.bench.subject.ProcessMetrics;
 import dev.praetor.bench.subject.Servers;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,12 +32,18 @@ public enum Production {
     LARGE("production/large", 5000, 0.5),
     /** SRV queries replace the health queries. */
     DNS("production-dns", 500, 0.8),
-    /** Requests go through three client agents. */
+    /**
+     * Requests go through three client agents, and half of the health queries are SRV queries. The default rate is
+     * lower, because six agents would otherwise saturate a small machine, and latency would measure only its queue.
+     */
     CLIENTS("production-clients", 500, 0.8),
     /** Includes {@link Maintenance}, and fails on any election or failed request. */
     ENDURANCE("production-endurance", 5000, Double.NaN);
 
     private static final int SERVERS = 3;
+    private static final int CLIENT_AGENTS = 3;
+    private static final int DEFAULT_RATE = 600;
+    private static final int DEFAULT_CLIENTS_RATE = 400;
     private static final int WRITE_PERCENT = 25;
     private static final int DISCOVERY_PERCENT = 30;
     private static final int MAX_IN_FLIGHT = 256;
@@ -53,9 +61,11 @@ public enum Production {
      *
      * @param endurance the minimum duration of the endurance load, which has no warm-up
      * @param scale the factor for the amount of data
-     * @param rate requests per second
+     * @param rate requests per second, or empty for the scenario's default
+     * @param runs the number of runs on each subject
      */
-    public record Settings(Duration warmUp, Duration time, Duration endurance, double scale, int rate) {}
+    public record Settings(
+            Duration warmUp, Duration time, Duration endurance, double scale, OptionalInt rate, int runs) {}
 
     /** The results of a run, and whether it met its requirements. */
     public record Outcome(List<Measurement> results, boolean passed) {}
@@ -76,11 +86,12 @@ public enum Production {
         ProductionData data = new ProductionData(Math.max(3, (int) (nodes * settings.scale())));
         List<Measurement> results = new ArrayList<>();
         try (Servers cluster = Servers.start(executable, clusterSettings(settings));
-                MetricsPoller metrics = new MetricsPoller(cluster.servers());
+                MetricsPoller metrics = new MetricsPoller(this == CLIENTS ? List.of() : cluster.servers());
+                LoadBalancer filler = new LoadBalancer(cluster.servers());
                 LoadBalancer balancer = new LoadBalancer(this == CLIENTS ? cluster.clients() : cluster.servers())) {
             long firstTerm = term(cluster);
             ProductionData.createToken(cluster.address());
-            results.add(result("fill", "s", fill(data, balancer), this == LARGE ? 0.5 : Double.NaN));
+            results.add(result("fill", "s", fill(data, filler), this == LARGE ? 0.5 : Double.NaN));
             System.err.println("  filled, with " + (term(cluster) - firstTerm) + " elections");
             for (int watcher = 0; watcher < WATCHERS; watcher++) {
                 int number = watcher;
@@ -90,15 +101,12 @@ public enum Production {
             results.add(result(
                     "resident memory per server", "MB", megabytesEach(cluster, cluster.servers()), memoryBudget));
             if (this == CLIENTS) {
-                results.add(result(
-                        "resident memory per client agent",
-                        "MB",
-                        megabytesEach(cluster, cluster.clients()),
-                        Double.NaN));
+                results.addAll(clientMemory(cluster));
+            } else {
+                results.add(result("longest GC pause", "ms", metrics.finish(), Double.NaN));
             }
-            results.add(result("longest GC pause", "ms", metrics.finish(), Double.NaN));
             long elections = term(cluster) - firstTerm;
-            long failures = balancer.failures();
+            long failures = filler.failures() + balancer.failures();
             results.add(result("elections", "", (double) elections, Double.NaN));
             results.add(result("failed requests", "", (double) failures, Double.NaN));
             return new Outcome(results, this != ENDURANCE || (elections == 0 && failures == 0));
@@ -108,14 +116,18 @@ public enum Production {
         }
     }
 
+    private int rate(Settings settings) {
+        return settings.rate().orElse(this == CLIENTS ? DEFAULT_CLIENTS_RATE : DEFAULT_RATE);
+    }
+
     private Servers.Settings clusterSettings(Settings settings) {
         // All connections come from one address.
         List<String> hcl =
                 new ArrayList<>(List.of("limits { http_max_conns_per_client = 1000 }", MetricsPoller.CONFIGURATION));
         if (this == ENDURANCE) {
-            hcl.addAll(Maintenance.configuration(settings.endurance(), settings.rate() * WRITE_PERCENT / 100));
+            hcl.addAll(Maintenance.configuration(settings.endurance(), rate(settings) * WRITE_PERCENT / 100));
         }
-        return new Servers.Settings(SERVERS, this == CLIENTS ? 3 : 0, true, true, hcl, null);
+        return new Servers.Settings(SERVERS, this == CLIENTS ? CLIENT_AGENTS : 0, true, true, hcl, null);
     }
 
     /** Writes the data, retrying failed transactions, and returns the time in seconds. */
@@ -153,10 +165,10 @@ public enum Production {
             throws IOException, InterruptedException {
         List<Measurement> results = new ArrayList<>();
         Duration warmUp = this == ENDURANCE ? Duration.ZERO : settings.warmUp();
-        int inFlight = Math.min(MAX_IN_FLIGHT, settings.rate());
+        int inFlight = Math.min(MAX_IN_FLIGHT, rate(settings));
         int dnsPort = cluster.dnsAddress().getPort();
         try (OpenLoop load =
-                new OpenLoop(settings.rate(), inFlight, warmUp, number -> send(data, balancer, dnsPort, number))) {
+                new OpenLoop(rate(settings), inFlight, warmUp, number -> send(data, balancer, dnsPort, number))) {
             Latencies latencies;
             if (this == ENDURANCE) {
                 load.sleepUntil(settings.endurance().dividedBy(10));
@@ -165,18 +177,14 @@ public enum Production {
                 latencies = load.finish();
             } else {
                 load.sleepUntil(warmUp);
-                double agentsBefore = cpuMicros(cluster);
-                double generatorBefore = (double) ProcessMetrics.self().cpuMicros();
+                CpuSample before = CpuSample.of(cluster);
                 load.sleepUntil(warmUp.plus(settings.time()));
                 latencies = load.finish();
-                double generator = ProcessMetrics.self().cpuMicros() - generatorBefore;
-                results.add(
-                        result("CPU per request", "us", (cpuMicros(cluster) - agentsBefore) / latencies.count(), 0.4));
-                results.add(result("generator CPU per request", "us", generator / latencies.count(), Double.NaN));
+                results.addAll(cpu(before, CpuSample.of(cluster), latencies.count()));
             }
             results.add(result("p50", "ms", latencies.percentileNanos(0.5) / 1e6, Double.NaN));
-            results.add(result("p99", "ms", latencies.percentileNanos(0.99) / 1e6, 0.5));
-            results.add(result("p99.9", "ms", latencies.percentileNanos(0.999) / 1e6, 0.5));
+            results.add(result("p99", "ms", latencies.percentileNanos(0.99) / 1e6, this == CLIENTS ? 0.7 : 0.5));
+            results.add(result("p99.9", "ms", latencies.percentileNanos(0.999) / 1e6, this == CLIENTS ? 1 : 0.5));
         }
         return results;
     }
@@ -186,16 +194,44 @@ public enum Production {
         RandomGenerator random = new SplittableRandom(number);
         if (random.nextInt(100) >= DISCOVERY_PERCENT) {
             balancer.call(data.readOrWrite(random));
-        } else if (this == DNS) {
+        } else if (this == DNS || (this == CLIENTS && random.nextBoolean())) {
             balancer.resolve(dnsPort, data.dnsQuery(random));
         } else {
             balancer.call(data.healthQuery(random));
         }
     }
 
-    private static double cpuMicros(Servers cluster) throws IOException {
-        return (double) cluster.process(cluster.servers()).cpuMicros()
-                + cluster.process(cluster.clients()).cpuMicros();
+    /** The CPU time used so far, in microseconds. */
+    private record CpuSample(long servers, long clients, long generator, MachineTime machine) {
+
+        static CpuSample of(Servers cluster) throws IOException {
+            return new CpuSample(
+                    cluster.process(cluster.servers()).cpuMicros(),
+                    cluster.process(cluster.clients()).cpuMicros(),
+                    ProcessMetrics.self().cpuMicros(),
+                    MachineTime.now());
+        }
+    }
+
+    private List<Measurement> cpu(CpuSample before, CpuSample after, double requests) {
+        double servers = (after.servers() - before.servers()) / requests;
+        double clients = (after.clients() - before.clients()) / requests;
+        double generator = (after.generator() - before.generator()) / requests;
+        List<Measurement> results = new ArrayList<>();
+        results.add(result("CPU per request", "us", servers + clients, this == CLIENTS ? 0.5 : 0.4));
+        if (this == CLIENTS) {
+            results.add(result("client agents' CPU per request", "us", clients, 0.5));
+        }
+        results.add(result("generator CPU per request", "us", generator, Double.NaN));
+        results.add(result("machine idle", "%", after.machine().idlePercentSince(before.machine()), Double.NaN));
+        return results;
+    }
+
+    private List<Measurement> clientMemory(Servers cluster) throws IOException {
+        double anonymous = cluster.process(cluster.clients()).anonymousBytes() / 1e6 / CLIENT_AGENTS;
+        return List.of(
+                result("resident memory per client agent", "MB", megabytesEach(cluster, cluster.clients()), 1.2),
+                result("the same without mapped files", "MB", anonymous, Double.NaN));
     }
 
     private static double megabytesEach(Servers cluster, List<InetSocketAddress> agents) throws IOException {

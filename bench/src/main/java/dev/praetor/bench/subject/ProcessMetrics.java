@@ -71,19 +71,28 @@ public record ProcessMetrics(List<Long> pids) {
 
     /** Resident memory in bytes. */
     public long residentBytes() throws IOException {
+        return statusBytes("VmRSS");
+    }
+
+    /** Returns the resident memory that is not a mapped file, which the kernel cannot reclaim, in bytes. */
+    public long anonymousBytes() throws IOException {
+        return statusBytes("RssAnon");
+    }
+
+    private long statusBytes(String field) throws IOException {
         long sum = 0;
         for (long pid : pids) {
-            sum += residentBytes(pid);
+            sum += statusBytes(pid, field);
         }
         return sum;
     }
 
-    private static long residentBytes(long pid) throws IOException {
+    private static long statusBytes(long pid, String field) throws IOException {
         for (String line : Files.readAllLines(Path.of("/proc", Long.toString(pid), "status"))) {
-            if (line.startsWith("VmRSS:")) {
+            if (line.startsWith(field + ":")) {
                 return Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024;
             }
         }
-        throw new IOException("no VmRSS in the status of process " + pid);
+        throw new IOException("no " + field + " in the status of process " + pid);
     }
 }
