@@ -1,7 +1,6 @@
 package dev.praetor.interop.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.doctor.Cures;
 import dev.praetor.interop.doctor.Doctor;
@@ -11,7 +10,6 @@ import dev.praetor.model.doctor.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,21 +60,28 @@ final class DoctorWithConsulTest {
             consul.put("/v1/agent/service/deregister/nomad", "");
             inUse.clears();
 
-            recoverWithPeersFile(consul);
-            Fix conflict = doctor.finds(Problem.MIGRATION_CONFLICT, "each side");
-            conflict.runWith(directory.resolve("praetor.snap"));
-            conflict.runWith("praetor");
-            conflict.clears();
-
-            Thread back = Thread.startVirtualThread(() -> doctor.run("migrate", "back", "-max-pause=30s"));
-            await().pollInterval(Duration.ofMillis(1))
-                    .until(() -> server.get("/v1/praetor/migration").contains("unsealing"));
             consul.kill();
-            Fix paused = doctor.finds(Problem.MIGRATION_PAUSED, "Keep a majority");
-            paused.run();
-            paused.run();
-            paused.clears();
-            back.interrupt();
+            try (ServerPortRelay relay = new ServerPortRelay(consul)) {
+                recoverWithPeersFile(consul);
+                Fix conflict = doctor.finds(Problem.MIGRATION_CONFLICT, "each side");
+                conflict.runWith(directory.resolve("praetor.snap"));
+                conflict.runWith("praetor");
+                conflict.clears();
+
+                // The phase lasts only milliseconds, so Consul must die before it receives the phase's first message.
+                relay.beforeDelivery(() -> {
+                    if (Machine.field(server.get("/v1/praetor/migration"), "Phase").equals("unsealing")) {
+                        consul.kill();
+                    }
+                });
+                Thread back = Thread.startVirtualThread(() -> doctor.run("migrate", "back", "-max-pause=30s"));
+                Fix paused = doctor.finds(Problem.MIGRATION_PAUSED, "Keep a majority");
+                consul.awaitExit();
+                paused.run();
+                paused.run();
+                paused.clears();
+                back.interrupt();
+            }
 
             Fix remaining = doctor.finds(Problem.CONSUL_SERVERS_REMAIN, "force-leave");
             remaining.run();
@@ -86,7 +91,6 @@ final class DoctorWithConsulTest {
     }
 
     private void recoverWithPeersFile(Machine consul) throws IOException {
-        consul.kill();
         Path data = directory.resolve(consul.name());
         Files.writeString(data.resolve("raft/peers.json"), """
             [{"id": "%s", "address": "%s"}]
