@@ -1,17 +1,21 @@
 package dev.praetor.interop.doctor;
 
 import static dev.praetor.interop.doctor.Doctor.eventually;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.JavaRuntime;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor.Fix;
+import dev.praetor.interop.snapshot.Tar;
 import dev.praetor.interop.xds.EnvoyBinary;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.Problem;
+import dev.praetor.state.settings.SettingsTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +27,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -282,13 +287,26 @@ final class SingleServerDoctorTest {
         }
     }
 
-    /** These problems concern the process. The launcher does not decode escapes, so it takes this server for a client. */
+    /**
+     * These problems concern the process. The launcher does not decode escapes, so it takes this server for a client.
+     * Each start has an empty data directory, so the second server is also a rebuilt cluster.
+     */
     @Test
-    @Cures({Problem.CLIENT_JVM_OPTIONS, Problem.STORE_FILLING, Problem.STORE_FULL, Problem.DISK_FULL})
+    @Cures({
+        Problem.CLIENT_JVM_OPTIONS,
+        Problem.JAVA_VULNERABLE,
+        Problem.SETTING_UNUSABLE,
+        Problem.STORE_FILLING,
+        Problem.STORE_FULL,
+        Problem.DISK_FULL
+    })
     void resources() throws Exception {
         ExternalProgram.require("unshare");
         Path data = Files.createDirectory(directory.resolve("data"));
-        String mount = "mount -t tmpfs -o size=192m tmpfs " + data;
+        // A restore needs more free space than this disk has, so its directory gets its own.
+        String mount =
+                "mount -t tmpfs -o size=192m tmpfs %1$s && mkdir %1$s/restore && mount -t tmpfs -o size=1g tmpfs %1$s/restore"
+                        .formatted(data);
         Prerequisites.assume(
                 ExternalProgram.runToExit(
                                         Duration.ofMinutes(1),
@@ -298,25 +316,47 @@ final class SingleServerDoctorTest {
                                 .status()
                         == 0,
                 "needs a machine that allows containers");
-        Path launcher = Files.writeString(directory.resolve("launch"), """
-            #!/bin/sh
-            export PRAETOR_JAVA_OPTIONS="$PRAETOR_JAVA_OPTIONS -Xmx80m"
-            exec unshare -rm sh -c '%s && exec "$@"' sh %s "$@"
-            """.formatted(mount, Executable.path()));
+        JavaVersion java = new JavaVersion(directory.resolve("java"));
+        java.install("25.0.1");
+        Path launcher =
+                Files.writeString(directory.resolve("launch"), """
+                    #!/bin/sh
+                    export PRAETOR_JAVA_OPTIONS="$PRAETOR_JAVA_OPTIONS -Xmx80m %s"
+                    exec unshare -rm sh -c '%s && exec "$@"' sh %s "$@"
+                    """.formatted(java.option(), mount, Executable.path()));
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
         Path role = Files.writeString(directory.resolve("role.json"), "{\"\\u0073erver\": true}");
-        List<String> flags =
-                new ArrayList<>(List.of("-bootstrap", "-log-json", "-config-file=" + role, "-data-dir=" + data));
+        Path settings = Files.writeString(directory.resolve("settings.hcl"), lease("9s"));
+        List<String> flags = new ArrayList<>(List.of(
+                "-bootstrap", "-log-json", "-config-file=" + role, "-config-file=" + settings, "-data-dir=" + data));
 
         Fix options;
+        Fix vulnerable;
+        Path snapshot;
         try (TestAgent server = TestAgent.start(launcher.toString(), directory, flags)) {
-            assertThat(server.log()).contains("is a server with a client agent's JVM options");
-            options = new Doctor(server.environment()).finds(Problem.CLIENT_JVM_OPTIONS, "-server flag");
+            assertThat(server.log())
+                    .contains("is a server with a client agent's JVM options", "25.0.1, which has known");
+            Doctor doctor = new Doctor(server.environment());
+            options = doctor.finds(Problem.CLIENT_JVM_OPTIONS, "-server flag");
+            vulnerable = doctor.finds(Problem.JAVA_VULNERABLE, "Upgrade to Java " + JavaRuntime.MINIMUM + " or later");
+            snapshot = snapshotWithShorterLease(doctor, "9s", "1s");
         }
         flags.add("-server");
+        java.install(JavaRuntime.MINIMUM.toString());
+        Files.writeString(settings, "");
         try (TestAgent server = TestAgent.start(launcher.toString(), directory, flags)) {
             Doctor doctor = new Doctor(server.environment());
             options.clearsOn(doctor);
+            vulnerable.clearsOn(doctor);
+            assertThat(server.log()).doesNotContain("known vulnerabilities");
+
+            doctor.prepare("snapshot", "restore", snapshot.toString());
+            Fix unusable = doctor.finds(Problem.SETTING_UNUSABLE, "log has the reason. Set a valid value");
+            assertThat(unusable.message()).contains("cannot use the cluster's agentless.default_lease");
+            eventually(() -> assertThat(server.log()).contains("default_lease must be at least 5s, but is 1s"));
+            Files.writeString(settings, lease("5s"));
+            unusable.run();
+            unusable.clears();
 
             String value = "x".repeat(200_000);
             int keys = 0;
@@ -346,6 +386,32 @@ final class SingleServerDoctorTest {
                     .contains("\"code\":3")
                     .containsIgnoringCase("no space left");
         }
+    }
+
+    private static String lease(String duration) {
+        return "agentless { default_lease = \"" + duration + "\" }";
+    }
+
+    /** Returns the snapshot of a release that allows shorter leases. Both values must have the same length. */
+    private Path snapshotWithShorterLease(Doctor doctor, String configured, String shorter) throws IOException {
+        Path file = directory.resolve("other-release.snap");
+        UnaryOperator<String> export =
+                value -> SettingsTable.formatExport(Map.of("agentless.default_lease", '"' + value + '"'));
+        eventually(() -> {
+            doctor.prepare("snapshot", "save", file.toString());
+            assertThat(state(Tar.of(Files.readAllBytes(file)))).contains(export.apply(configured));
+        });
+        Tar saved = Tar.of(Files.readAllBytes(file));
+        String edited = state(saved).replace(export.apply(configured), export.apply(shorter));
+        return Files.write(
+                file,
+                saved.with("state.bin", edited.getBytes(ISO_8859_1))
+                        .withChecksums()
+                        .archive());
+    }
+
+    private static String state(Tar snapshot) {
+        return new String(snapshot.file("state.bin"), ISO_8859_1);
     }
 
     private void fill(Path file, int remainingMebibytes) {

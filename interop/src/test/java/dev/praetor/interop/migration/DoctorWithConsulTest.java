@@ -70,7 +70,8 @@ final class DoctorWithConsulTest {
 
                 // The phase lasts only milliseconds, so Consul must die before it receives the phase's first message.
                 relay.beforeDelivery(() -> {
-                    if (Machine.field(server.get("/v1/praetor/migration"), "Phase").equals("unsealing")) {
+                    if (Machine.field(server.get("/v1/praetor/migration"), "Phase")
+                            .equals("unsealing")) {
                         consul.kill();
                     }
                 });

@@ -16,12 +16,12 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** The files of a snapshot archive in order, for modifying and repacking. */
-record Tar(Map<String, byte[]> files) {
+public record Tar(Map<String, byte[]> files) {
 
     private static final int BLOCK = 512;
 
     /** Unpacks a snapshot archive. */
-    static Tar of(byte[] archive) {
+    public static Tar of(byte[] archive) {
         byte[] tar = gunzip(archive);
         Map<String, byte[]> files = new LinkedHashMap<>();
         for (int at = 0; tar[at] != 0; ) {
@@ -43,7 +43,7 @@ record Tar(Map<String, byte[]> files) {
         return -size & (BLOCK - 1);
     }
 
-    byte[] file(String name) {
+    public byte[] file(String name) {
         return files.get(name);
     }
 
@@ -52,7 +52,7 @@ record Tar(Map<String, byte[]> files) {
     }
 
     /** Returns a copy with the named file replaced or appended. */
-    Tar with(String name, byte[] content) {
+    public Tar with(String name, byte[] content) {
         Map<String, byte[]> changed = new LinkedHashMap<>(files);
         changed.put(name, content);
         return new Tar(changed);
@@ -65,7 +65,7 @@ record Tar(Map<String, byte[]> files) {
     }
 
     /** Returns a copy with correct checksums. */
-    Tar withChecksums() {
+    public Tar withChecksums() {
         return with("SHA256SUMS", (sum("meta.json") + sum("state.bin")).getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -113,7 +113,7 @@ record Tar(Map<String, byte[]> files) {
     }
 
     /** Returns the gzipped snapshot archive. */
-    byte[] archive() {
+    public byte[] archive() {
         return gzip(bytes());
     }
 
