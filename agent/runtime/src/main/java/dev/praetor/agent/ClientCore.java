@@ -6,8 +6,8 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.limit.ThrottledRouter;
+import dev.praetor.agent.stream.ClientReads;
 import dev.praetor.agent.stream.ConsulPeering;
-import dev.praetor.agent.stream.StreamedHealth;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.go.GoAddress;
@@ -52,7 +52,7 @@ record ClientCore(
         ServerRebalancer rebalancer,
         Router router,
         ConsulPeering peering,
-        @Nullable StreamedHealth streamed,
+        ClientReads reads,
         SnapshotService snapshots,
         LocalPermissions permissions)
         implements Core {
@@ -84,31 +84,25 @@ record ClientCore(
         rebalancer.start();
         String datacenter = config.node().datacenter();
         ServerClient direct = new ServerClient(connectionPool, servers);
-        // An RPC passes StreamedHealth, ThrottledRouter, ConsulPeering and ClientRouter. A read that a stream serves
+        // An RPC passes ClientReads, ThrottledRouter, ConsulPeering and ClientRouter. A read that a stream serves
         // sends no RPC, so it must not count against the rate limit; a peering call that goes over gRPC must.
         ConsulPeering peering = new ConsulPeering(
                 new ClientRouter(direct, hold, times), gossip.servers()::areConsul, dialer, servers, times, timers);
         Router router = new ThrottledRouter(
                 peering, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, time.clock());
-        StreamedHealth streamed = config.settings().get(RpcKeys.USE_STREAMING_BACKEND)
-                ? new StreamedHealth(
-                        router,
-                        dialer,
-                        servers,
-                        config.node().datacenter(),
-                        config.queryTimes(),
-                        timers,
-                        random,
-                        GrpcTelemetry.ofClient(agent.metrics))
-                : null;
+        ClientReads reads = new ClientReads(
+                config,
+                new ClientReads.Context(datacenter, agent.permissions, agent.metrics, time.clock(), timers, random),
+                new ClientReads.Servers(router, dialer, connectionPool, servers, servers),
+                GrpcTelemetry.ofClient(agent.metrics));
         return new ClientCore(
                 loops,
                 connectionPool,
                 hold,
                 rebalancer,
-                streamed == null ? router : streamed,
+                reads.router(),
                 peering,
-                streamed,
+                reads,
                 new SnapshotClient(servers, new SnapshotDialer(dialer)::open, agent.blocking),
                 new RemoteTokenResolver(
                         config.remoteAcls(),
@@ -116,6 +110,16 @@ record ClientCore(
                         () -> AclLookup.EMPTY,
                         agent.access.observer(),
                         time.clock())::of);
+    }
+
+    @Override
+    public Router dnsRouter() {
+        return reads.dnsRouter();
+    }
+
+    @Override
+    public boolean isDnsInOutage() {
+        return reads.isInOutage();
     }
 
     @Override
@@ -132,9 +136,7 @@ record ClientCore(
     public void close() {
         clientLog.info("shutting down client");
         log.info("consul client down");
-        if (streamed != null) {
-            streamed.close();
-        }
+        reads.close();
         peering.close();
         rebalancer.close();
         hold.close();

@@ -19,6 +19,16 @@ interface Core extends AutoCloseable {
     /** Returns the RPC router. Thread-safe. */
     Router router();
 
+    /** Returns the router for the catalog reads of DNS. Thread-safe. */
+    default Router dnsRouter() {
+        return router();
+    }
+
+    /** Returns whether DNS uses its last known results, because no server responds. Thread-safe. */
+    default boolean isDnsInOutage() {
+        return false;
+    }
+
     /** Returns the service that saves and restores snapshots. Thread-safe. */
     SnapshotService snapshots();
 

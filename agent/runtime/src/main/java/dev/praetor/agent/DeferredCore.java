@@ -24,6 +24,14 @@ record DeferredCore(DeferredComponent<Core> core) implements Router, SnapshotSer
                 : core.get().then(present -> present.router().call(method, request, caller));
     }
 
+    /** Like {@link #call}, with the core's router for DNS. */
+    <Q, R> Reply<RpcResponse<R>> callForDns(Method<Q, R> method, Q request, Caller caller) {
+        Core created = core.ifCreated();
+        return created != null
+                ? created.dnsRouter().call(method, request, caller)
+                : core.get().then(present -> present.dnsRouter().call(method, request, caller));
+    }
+
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {
         return core.get().then(created -> created.snapshots().save(request));

@@ -10,8 +10,10 @@ import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.start.StartException;
+import dev.praetor.agent.telemetry.MeteredRouter;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
+import dev.praetor.protocol.Router;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -34,8 +36,8 @@ final class DnsPort {
 
     static DnsServer install(AgentContext agent, DnsSettings initial, AgentCache cache) {
         String node = agent.config.node().name();
-        DnsServer server =
-                new DnsServer(initial, agent.router, agent.tokens::ofDns, cache, agent.metrics, node, agent.clock);
+        Router router = new MeteredRouter(new DeferredCore(agent.core)::callForDns, agent.metrics, node);
+        DnsServer server = new DnsServer(initial, router, agent.tokens::ofDns, cache, agent.metrics, node, agent.clock);
         DnsPort port = new DnsPort(server);
         agent.lifecycle.onStart(Start.LISTEN, () -> port.open(agent.config.network()));
         agent.lifecycle.onValidatedReload(changed -> {

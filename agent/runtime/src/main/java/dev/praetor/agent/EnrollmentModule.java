@@ -19,6 +19,9 @@ final class EnrollmentModule {
         MembershipJobs membership = new MembershipJobs(enrolled);
         agent.lifecycle.onStart(Start.JOIN, () -> membership.start(agent.gossip.created(), agent.blocking));
         agent.lifecycle.onStop(Stop.JOBS, membership::stop);
-        return new FeatureChecks(agent.config, enrolled, membership, agent.permissions, agent::pools);
+        return new FeatureChecks(agent.config, enrolled, membership, agent.permissions, agent::pools, () -> {
+            Core core = agent.core.ifCreated();
+            return core != null && core.isDnsInOutage();
+        });
     }
 }

@@ -28,6 +28,7 @@ public enum HeapShare {
     RPC_REPLIES(Kind.RESPONSES, 2, "partly received RPC responses"),
 
     AGENT_CACHE(Kind.CACHE, 8, "the agent cache"),
+    LAST_DNS_RESULTS(Kind.CACHE, 16, 0, 32, "the DNS results that a client agent keeps for an outage"),
     ENCODED_RESULTS(Kind.CACHE, 8, 0, 64, "encoded results shared between readers"),
     IDLE_VIEWS(Kind.CACHE, 8, "query results without a waiting reader"),
     AUTHORIZERS(Kind.CACHE, 8, 16, 0, "resolved tokens, parsed policies and authorizers"),

@@ -47,11 +47,15 @@ public final class DefaultDenyAgents {
      * @param data the data directory
      */
     public static TestAgent client(@Nullable RealConsul consul, Path directory, Path data, TestAgent server) {
-        return start(
-                consul,
-                directory,
-                "",
-                List.of("-node", "client", "-data-dir", data.toString(), "-retry-join", server.lanAddress()));
+        return client(consul, directory, data, server, List.of());
+    }
+
+    /** Starts such a client agent with additional flags. */
+    public static TestAgent client(
+            @Nullable RealConsul consul, Path directory, Path data, TestAgent server, List<String> flags) {
+        List<String> all = new ArrayList<>(flags);
+        all.addAll(List.of("-node", "client", "-data-dir", data.toString(), "-retry-join", server.lanAddress()));
+        return start(consul, directory, "", all);
     }
 
     private static TestAgent start(@Nullable RealConsul consul, Path directory, String token, List<String> flags) {

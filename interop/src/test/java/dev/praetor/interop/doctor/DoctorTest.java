@@ -3,6 +3,7 @@ package dev.praetor.interop.doctor;
 import static dev.praetor.interop.doctor.Doctor.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.interop.agent.DnsLookup;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor.Fix;
@@ -42,7 +43,7 @@ final class DoctorTest {
     @Cures({
         Problem.NO_GRPC_PORT, Problem.GRPC_CLOSED_TO_PEERS, Problem.DNS_WITHOUT_TOKEN, Problem.TOO_FEW_SERVERS,
         Problem.MEMBERSHIP_NOT_STORED, Problem.GOSSIP_ISOLATED, Problem.VOTERS_DOWN, Problem.SERVER_NOT_REVOKED,
-        Problem.QUORUM_LOST
+        Problem.QUORUM_LOST, Problem.DNS_USES_LAST_RESULTS
     })
     void clusterFromInit() throws Exception {
         Node s1 = node("s1");
@@ -107,17 +108,23 @@ final class DoctorTest {
     }
 
     /** A client agent authorizes the request from its ACL cache. */
-    private static void withoutServers(Node server, Node client) {
+    private static void withoutServers(Node server, Node client) throws Exception {
         String narrow = "aaaaaaaa-0000-4000-8000-000000000002";
         server.doctor().prepare("acl", "token", "create", "-node-identity=c1:dc1", "-secret=" + narrow);
         client.doctor(narrow).prepare("members");
         client.doctor().prepare("members");
+        DnsLookup dns = new DnsLookup(client.port("dns"));
+        eventually(() -> assertThat(dns.addresses("s1.node.consul")).startsWith("127."));
         server.close();
+        assertThat(dns.addresses("s1.node.consul")).startsWith("127.");
         client.doctor().finds(Problem.NO_SERVER_KNOWN, "Rejoin a client agent");
         eventually(
                 () -> assertThat(client.doctor(narrow).run("doctor").output()).contains("403", "operator:read"));
         eventually(() -> assertThat(client.doctor("unknown").run("doctor").output())
                 .contains("503", "Cannot check the token", "Start the servers"));
+        Fix outage = client.doctor().finds(Problem.DNS_USES_LAST_RESULTS, "Start the servers");
+        server.start();
+        outage.clears();
     }
 
     /** Starts with the files that 0.3.0 wrote. The second client address keeps the fixed port 8502 from other tests. */

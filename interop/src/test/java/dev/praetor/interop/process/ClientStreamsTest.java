@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.DefaultDenyAgents;
+import dev.praetor.interop.agent.DnsLookup;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
@@ -156,6 +157,13 @@ final class ClientStreamsTest {
                     .untilAsserted(() -> assertThat(instances(client.get(WEB + "?cached")))
                             .isEqualTo(instances(server.get(WEB)))
                             .isEqualTo(instances(client.get(WEB))));
+            // Enough reads to open a view for local reads.
+            for (int read = 0; read < 5; read++) {
+                await().pollDelay(Duration.ZERO)
+                        .untilAsserted(
+                                () -> assertThat(client.get(WEB + "?stale").body())
+                                        .isEqualTo(client.get(WEB).body()));
+            }
         }
         assertThat(instances(client.get(WEB + "?cached"))).isEqualTo(List.of());
     }
@@ -206,12 +214,18 @@ final class ClientStreamsTest {
     @Tag("consul")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void permissionChangesApplyImmediately(boolean ours) throws IOException {
+    void permissionChangesApplyImmediately(boolean ours) throws IOException, InterruptedException {
         RealConsul consul = ours ? null : RealConsul.require();
         TestAgent server = DefaultDenyAgents.server(directory);
         running.add(server);
         Path data = Files.createDirectories(directory.resolve("client"));
-        TestAgent client = DefaultDenyAgents.client(consul, directory, data, server);
+        DnsLookup dns = new DnsLookup(Ports.free(1).getFirst());
+        TestAgent client = DefaultDenyAgents.client(
+                consul,
+                directory,
+                data,
+                server,
+                List.of("-dns-port=" + dns.port(), "-hcl", "telemetry { prometheus_retention_time = \"1h\" }"));
         running.add(client);
         server.put(
                 "/v1/catalog/register" + DefaultDenyAgents.AS_ROOT,
@@ -230,6 +244,68 @@ final class ClientStreamsTest {
                 "/v1/acl/policy" + DefaultDenyAgents.AS_ROOT,
                 "{\"Name\": \"unused\", \"Rules\": \"key \\\"a\\\" { policy = \\\"read\\\" }\"}");
         assertThat(client.get(path).body()).contains("outside");
+        if (ours) {
+            dnsSurvivesAnOutageButNotItsToken(server, client, dns);
+        }
+    }
+
+    private static void dnsSurvivesAnOutageButNotItsToken(TestAgent server, TestAgent client, DnsLookup dns)
+            throws IOException, InterruptedException {
+        String web = "web.service.consul";
+        String deleted = "aaaaaaaa-0000-4000-8000-000000000002";
+        setDnsToken(client, deleted);
+        await().until(() -> dns.addresses(web).equals("10.0.0.1") && hasCounted(client, "client.local_reads"));
+        String self = server.get("/v1/acl/token/self?token=" + deleted).body();
+        String accessor =
+                (String) ((Map<?, ?>) JsonTree.parse(self.getBytes(StandardCharsets.UTF_8))).get("AccessorID");
+        assertThat(server.delete("/v1/acl/token/" + accessor + DefaultDenyAgents.AS_ROOT)
+                        .statusCode())
+                .isEqualTo(200);
+        await().until(() -> dns.addresses(web).equals("SERVFAIL"));
+
+        // One lookup opens no view.
+        setDnsToken(client, DefaultDenyAgents.ROOT);
+        assertThat(dns.addresses(web)).isEqualTo("10.0.0.1");
+        signal(server, "STOP");
+        try {
+            assertThat(dns.addresses(web)).isEqualTo("10.0.0.1");
+        } finally {
+            signal(server, "CONT");
+        }
+        await().ignoreExceptions()
+                .until(() -> dns.addresses("db.service.consul").equals("NXDOMAIN"));
+
+        server.kill();
+        assertThat(dns.addresses(web)).isEqualTo("10.0.0.1");
+        assertThat(dns.addresses("outside.node.dc1.consul")).isEqualTo("10.0.0.1");
+        assertThat(dns.addresses("unknown.service.consul")).isEqualTo("SERVFAIL");
+        assertThat(hasCounted(client, "dns.outage_reads")).isTrue();
+        setDnsToken(client, deleted);
+        assertThat(dns.addresses(web)).isEqualTo("SERVFAIL");
+    }
+
+    private static void setDnsToken(TestAgent agent, String token) {
+        assertThat(agent.put("/v1/agent/token/dns" + DefaultDenyAgents.AS_ROOT, "{\"Token\": \"" + token + "\"}")
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private static boolean hasCounted(TestAgent agent, String counter) {
+        String name = "consul_" + counter.replace('.', '_');
+        return agent.get("/v1/agent/metrics" + DefaultDenyAgents.AS_ROOT + "&format=prometheus")
+                .body()
+                .lines()
+                .anyMatch(line -> line.matches(name + " [1-9].*"));
+    }
+
+    private static void signal(TestAgent agent, String name) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder(
+                                "sh",
+                                "-c",
+                                "kill -" + name + " " + agent.process().pid())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 
     @Tag("consul")

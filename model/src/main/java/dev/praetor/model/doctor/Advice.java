@@ -144,6 +144,9 @@ public record Advice(Situation situation) {
                                 : "Set acl.tokens.dns to a token that can read your services and their nodes,"
                                         + " including "
                                         + Agentless.NODE + ", and run: praetor reload");
+            case DNS_USES_LAST_RESULTS ->
+                "Start the servers, or restore this agent's connection to them. Do not restart the agent meanwhile,"
+                        + " because it keeps these results only in memory";
             case DNS_MISSES_AGENTLESS ->
                 write("Add this rule to a policy of the DNS token: node \"" + Agentless.NODE
                         + "\" { policy = \"read\" }");

@@ -71,6 +71,7 @@ public enum Problem {
     GRPC_CLOSED_TO_PEERS("grpc", "warn"),
     /** The proxies' IDs. */
     PROXY_DISCONNECTED("proxies", "warn"),
+    DNS_USES_LAST_RESULTS("dns", "warn"),
     DNS_WITHOUT_TOKEN("dns", "warn"),
     DNS_MISSES_AGENTLESS("dns", "warn"),
     BACKUP_SERVER_UNREADY("backup", "warn"),

@@ -24,6 +24,7 @@ import dev.praetor.protocol.PeeringMethods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The checks of {@code doctor} for peerings, and for features that an enrolled agent may lack. Thread-safe. */
@@ -32,13 +33,20 @@ public record FeatureChecks(
         EnrolledAgent agent,
         MembershipJobs membership,
         LocalPermissions permissions,
-        Supplier<Pools> pools) {
+        Supplier<Pools> pools,
+        BooleanSupplier dnsInOutage) {
 
     /** Returns the findings that need no server. */
     List<Observation> local() {
         List<Observation> findings = new ArrayList<>(membership.findings());
         if (!findings.isEmpty()) {
             findings.addAll(grpc(PeerPortTag.servers(pools.get().lan())));
+        }
+        if (dnsInOutage.getAsBoolean()) {
+            findings.add(Problem.DNS_USES_LAST_RESULTS.observed(
+                    "DNS on " + config.node().name()
+                            + " returns its last known results, which may list failed instances, because no"
+                            + " server responds"));
         }
         return findings;
     }

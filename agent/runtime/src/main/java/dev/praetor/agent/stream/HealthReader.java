@@ -79,10 +79,11 @@ final class HealthReader {
 
     void respond(KnownInstances state) {
         finish();
-        reply.succeed(state.response(matching, filterBytes()));
+        reply.succeed(state.response(matching, filterBytes(request)));
     }
 
-    private long filterBytes() {
+    /** Returns the estimated size in bytes of the compiled filters of a request. */
+    static long filterBytes(ServiceSpecificRequest request) {
         long bytes = (long) FILTER_UNIT * request.options().filter().length();
         for (String tag : Objects.requireNonNullElse(request.serviceTags(), List.<String>of())) {
             bytes += FILTER_UNIT + 2L * tag.length();

@@ -7,7 +7,6 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
-import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
@@ -20,6 +19,7 @@ import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -95,6 +95,33 @@ final class HealthView {
     @GuardedBy("this")
     private long snapshotAt;
 
+    @GuardedBy("this")
+    private int snapshots;
+
+    /** Whether a blocking or cached query has ever used the view. */
+    @GuardedBy("this")
+    private boolean hadReader;
+
+    /** Set while local reads use the view. It is notified when the view ends. */
+    @GuardedBy("this")
+    private @Nullable Consumer<Status> pin;
+
+    /** The events that no blocking query waited for, since the last call of {@link #usage}. */
+    @GuardedBy("this")
+    private long unawaitedEvents;
+
+    @GuardedBy("this")
+    private long unawaitedBytes;
+
+    private volatile @Nullable Live live;
+
+    /**
+     * The state of a stream that is open.
+     *
+     * @param snapshot counts the snapshots of the view
+     */
+    record Live(KnownInstances state, int snapshot, ServerStreams.Origin origin) {}
+
     /** The dependencies shared by all views of an agent. */
     record Context(ServerStreams streams, HeapPool memory, Timers timers, RandomGenerator random) {}
 
@@ -131,11 +158,17 @@ final class HealthView {
     }
 
     /** One stream, from its first event to its end. */
-    private final class Stream implements ResponseListener {
+    private final class Stream implements ServerStreams.OriginListener {
 
         private final MaterializedInstances materialized = new MaterializedInstances();
         private boolean hasSnapshot;
         private boolean ended;
+        private volatile ServerStreams.@Nullable Origin origin;
+
+        @Override
+        public void opened(ServerStreams.Origin from) {
+            origin = from;
+        }
 
         @Override
         public void message(byte[] message) {
@@ -154,7 +187,11 @@ final class HealthView {
                                 materialized.index(),
                                 new InstanceSet(materialized.instances(), materialized.threshold()),
                                 context.memory()),
-                        !hasSnapshot);
+                        !hasSnapshot,
+                        Objects.requireNonNull(origin),
+                        message.length);
+            } else {
+                live = null;
             }
             hasSnapshot = complete;
         }
@@ -164,6 +201,7 @@ final class HealthView {
             boolean retry;
             synchronized (HealthView.this) {
                 ended = true;
+                live = null;
                 call = null;
                 attempts++;
                 // The server resets a stream when the token's permissions change or a snapshot is restored.
@@ -193,7 +231,7 @@ final class HealthView {
     }
 
     /** Returns whether the server denied the token. Consul servers may report this with any code. */
-    private static boolean isTokenDenied(Status status) {
+    static boolean isTokenDenied(Status status) {
         return status.code() == Code.UNAUTHENTICATED
                 || status.code() == Code.PERMISSION_DENIED
                 || ErrorCode.parse(status.message()).isAclNotFound();
@@ -227,7 +265,7 @@ final class HealthView {
      * Publishes new instances. A snapshot can differ from the previous state at the same or a lower index, because the
      * token's permissions changed or a backup was restored. It then wakes every reader.
      */
-    private void publish(KnownInstances next, boolean snapshot) {
+    private void publish(KnownInstances next, boolean snapshot, ServerStreams.Origin origin, int eventBytes) {
         List<HealthReader> woken;
         synchronized (this) {
             if (end != null) {
@@ -235,6 +273,13 @@ final class HealthView {
             }
             boolean reset = snapshot && served && (state == null || !state.isSameAs(next));
             replaceState(next);
+            if (snapshot) {
+                snapshots++;
+            } else if (readers.isEmpty()) {
+                unawaitedEvents++;
+                unawaitedBytes += eventBytes;
+            }
+            live = new Live(next, snapshots, origin);
             attempts = 0;
             served = true;
             offline = false;
@@ -260,7 +305,8 @@ final class HealthView {
         List<HealthReader> caches;
         boolean hasState;
         synchronized (this) {
-            hasState = state != null;
+            // Local reads have no use for an offline view.
+            hasState = state != null && hadReader;
             offline = hasState;
             // The cache keeps the last response itself, and has to see the failure to report its age.
             caches = removeReaders(reader -> hasState && reader.isCache());
@@ -293,12 +339,16 @@ final class HealthView {
         ClientConnection.CallHandle last;
         List<HealthReader> remaining;
         boolean outdated;
+        Consumer<Status> pinned;
         synchronized (this) {
             if (end != null) {
                 return;
             }
             end = status;
             outdated = served;
+            live = null;
+            pinned = pin;
+            pin = null;
             replaceState(null);
             context.memory().release(charged);
             charged = 0;
@@ -310,6 +360,9 @@ final class HealthView {
             last.cancel();
         }
         onEnd.accept(this, status);
+        if (pinned != null) {
+            pinned.accept(status);
+        }
         wake(remaining, reader -> {
             if (isTokenDenied(status)) {
                 reader.fail(RpcException.received(status.message()));
@@ -326,6 +379,46 @@ final class HealthView {
         return end;
     }
 
+    /** Returns the current state, or {@code null} unless an open stream keeps it up to date. */
+    @Nullable
+    Live live() {
+        return live;
+    }
+
+    /** Keeps the view open without readers. The listener is notified when it ends, at once if it already has. */
+    void pin(Consumer<Status> listener) {
+        Status ended;
+        synchronized (this) {
+            ended = end;
+            pin = ended == null ? listener : null;
+            unawaitedEvents = 0;
+            unawaitedBytes = 0;
+        }
+        if (ended != null) {
+            listener.accept(ended);
+        }
+    }
+
+    /** Reverts {@link #pin}. A view that only local reads have used closes at once, and any other when it is idle. */
+    void unpin() {
+        synchronized (this) {
+            pin = null;
+            if (hadReader) {
+                return;
+            }
+        }
+        close();
+    }
+
+    /** Adds the events since the last call to the given counts of local reads. */
+    synchronized ViewPolicy.Usage usage(long servedReads, long missedReads) {
+        ViewPolicy.Usage usage = new ViewPolicy.Usage(
+                servedReads, missedReads, unawaitedEvents, unawaitedBytes, stateBytes / DECODED_SIZE_FACTOR);
+        unawaitedEvents = 0;
+        unawaitedBytes = 0;
+        return usage;
+    }
+
     /** Adds a reader, which may get its response immediately. Returns false if the view has ended. */
     boolean add(HealthReader reader, Duration wait) {
         Runnable next;
@@ -334,6 +427,7 @@ final class HealthView {
                 return false;
             }
             usedAt = System.nanoTime();
+            hadReader = true;
             KnownInstances now = state;
             if (offline && reader.isCache()) {
                 next = reader::refresh;
@@ -383,7 +477,7 @@ final class HealthView {
     /** Closes the view if it has not been read since the given time. Returns whether it has ended. */
     boolean closeIfUnusedSince(long nanoTime) {
         synchronized (this) {
-            if (end != null || !readers.isEmpty() || usedAt - nanoTime > 0) {
+            if (end != null || pin != null || !readers.isEmpty() || usedAt - nanoTime > 0) {
                 return end != null;
             }
         }

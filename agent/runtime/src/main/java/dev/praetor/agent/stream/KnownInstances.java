@@ -2,6 +2,7 @@ package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
+import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.request.QueryMeta;
@@ -11,9 +12,11 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.endpoint.health.HealthServiceNodes;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of a service at one index. Readers with the same filter share a response as long as the memory budget
@@ -38,10 +41,41 @@ final class KnownInstances {
     @GuardedBy("this")
     private boolean released;
 
+    /** The last argument and result of {@link #inForm}. */
+    @GuardedBy("this")
+    private @Nullable ServerForm form;
+
+    @GuardedBy("this")
+    private @Nullable KnownInstances reformed;
+
     KnownInstances(@Unsigned long index, InstanceSet instances, HeapPool memory) {
         this.index = index;
         this.instances = instances;
         this.memory = memory;
+    }
+
+    @Unsigned
+    long index() {
+        return index;
+    }
+
+    List<CheckServiceNode> instances() {
+        return instances.instances();
+    }
+
+    /** Returns this state as a server would encode it, or {@code null} if the form lacks one of its instances. */
+    @SuppressWarnings("ReferenceEquality") // each read has its own form
+    synchronized @Nullable KnownInstances inForm(ServerForm serverForm) {
+        if (reformed == null && form != serverForm && !released) {
+            form = serverForm;
+            List<CheckServiceNode> converted = serverForm.apply(instances());
+            if (converted != null) {
+                reformed = converted.equals(instances())
+                        ? this
+                        : new KnownInstances(index, instances.with(converted), memory);
+            }
+        }
+        return reformed;
     }
 
     /** Returns whether this state is newer than a reader's index. Always true for index 0. */
@@ -86,7 +120,13 @@ final class KnownInstances {
 
     /** Returns the memory of the shared responses to the budget. Idempotent. */
     synchronized void release() {
+        if (released) {
+            return;
+        }
         released = true;
+        if (reformed != null) {
+            reformed.release();
+        }
         memory.release(charged);
         charged = 0;
     }

@@ -47,6 +47,15 @@ final class ServerStreams implements AutoCloseable {
         this.servers = servers;
     }
 
+    /** The server and the connection that a call's responses come from. */
+    record Origin(ServerAddress server, ClientConnection connection) {}
+
+    /** A listener that learns its call's origin before the first response. */
+    interface OriginListener extends ResponseListener {
+
+        void opened(Origin origin);
+    }
+
     /** An open or pending connection. Guarded by the enclosing object's lock. */
     private final class Link implements DialListener {
 
@@ -98,7 +107,7 @@ final class ServerStreams implements AutoCloseable {
                 all = List.copyOf(waiting);
                 waiting.clear();
             }
-            all.forEach(each -> Tasks.run("stream_open", () -> each.begin(created)));
+            all.forEach(each -> Tasks.run("stream_open", () -> each.begin(server, created)));
         }
     }
 
@@ -119,7 +128,7 @@ final class ServerStreams implements AutoCloseable {
             ServerAddress server = servers.server();
             ClientConnection established = connection(server, attempt);
             if (established != null) {
-                attempt.begin(established);
+                attempt.begin(server, established);
             }
         } catch (RpcException e) {
             attempt.ended(new Status(Code.FAILED_PRECONDITION, String.valueOf(e.getMessage())));
@@ -183,10 +192,13 @@ final class ServerStreams implements AutoCloseable {
         }
 
         /** @param connection {@code null} if it could not be established */
-        void begin(@Nullable ClientConnection connection) {
+        void begin(ServerAddress server, @Nullable ClientConnection connection) {
             if (connection == null) {
                 ended(new Status(Code.UNAVAILABLE, "no connection to a server"));
             } else {
+                if (replies instanceof OriginListener listener) {
+                    listener.opened(new Origin(server, connection));
+                }
                 opened(connection.call(method, metadata, request, this));
             }
         }

@@ -8,7 +8,6 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.GrpcObserver;
-import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryOptions;
@@ -46,9 +45,6 @@ public final class StreamedHealth implements Router, AutoCloseable {
     /** The maximum number of concurrent views. */
     private static final int MAX_VIEWS = 8192;
 
-    /** The estimated size in bytes of a view and its stream, without names and instances. */
-    private static final int EMPTY_VIEW_BYTES = 3072;
-
     /** The idle timeout of a view. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
@@ -72,38 +68,6 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private final ConcurrentMap<ViewKey, HealthView> views = new ConcurrentHashMap<>();
     private volatile long disabledUntil = System.nanoTime();
     private volatile boolean closed;
-
-    /** The key of a view. */
-    private record ViewKey(String service, boolean connect, String token) {
-
-        byte[] request(String datacenter) {
-            return MaterializedInstances.request(service, connect, token, datacenter);
-        }
-
-        /** Returns the estimated size in bytes of an empty view. Its request holds the names too. */
-        long bytes() {
-            return EMPTY_VIEW_BYTES + 8L * (service.length() + token.length());
-        }
-
-        /** Returns the same read as a query that any server responds to immediately. */
-        ServiceSpecificRequest query(String datacenter) {
-            return new ServiceSpecificRequestBuilder()
-                    .datacenter(datacenter)
-                    .serviceName(service)
-                    .connect(connect)
-                    .options(new QueryOptionsBuilder()
-                            .token(token)
-                            .allowStale(true)
-                            .build())
-                    .build();
-        }
-
-        /** Omits the token. */
-        @Override
-        public String toString() {
-            return "Subject[" + service + "]";
-        }
-    }
 
     /**
      * Creates a router that opens streams on demand.
@@ -176,13 +140,18 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return (options.minQueryIndex() != 0 || options.useCache())
                 && !options.requireConsistent()
                 && options.minAppliedIndex() == null
-                && isStreamable(serviceRequest)
+                && canFollow(serviceRequest);
+    }
+
+    /** Returns whether a view can hold the instances that a query selects from, whatever its consistency mode. */
+    boolean canFollow(ServiceSpecificRequest serviceRequest) {
+        return isStreamable(serviceRequest)
                 && (serviceRequest.datacenter().isEmpty()
                         || serviceRequest.datacenter().equals(datacenter))
                 && !closed
                 && disabledUntil - System.nanoTime() <= 0
                 && serviceRequest.serviceName().length() <= Subscribe.MAX_NAME_LENGTH
-                && options.token().length() <= Subscribe.MAX_NAME_LENGTH;
+                && serviceRequest.options().token().length() <= Subscribe.MAX_NAME_LENGTH;
     }
 
     /** Returns whether Consul would stream this query if it were blocking or cached. */
@@ -203,7 +172,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         }
         Duration wait = options.minQueryIndex() == 0 ? FIRST_SNAPSHOT_TIMEOUT : jitteredWait(options);
         long deadline = System.nanoTime() + wait.toNanos();
-        ViewKey key = new ViewKey(serviceRequest.serviceName(), serviceRequest.connect(), options.token());
+        ViewKey key = ViewKey.of(serviceRequest);
         // Retry once if the view has just ended. If a new view ends too, no server is available.
         for (int attempt = 0; attempt < 2; attempt++) {
             HealthView view = view(key);
@@ -230,7 +199,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     /** Returns the view of a subject, or {@code null} if there is none and no room for it. */
-    private @Nullable HealthView view(ViewKey key) {
+    @Nullable
+    HealthView view(ViewKey key) {
         HealthView existing = views.get(key);
         if (existing != null) {
             return existing;
@@ -239,10 +209,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
             return null;
         }
         HealthView created = new HealthView(
-                context,
-                key.request(datacenter),
-                () -> delegate.call(HealthMethods.SERVICE_NODES, key.query(datacenter), Caller.SELF),
-                (view, status) -> ended(key, view, status));
+                context, key.request(datacenter), () -> query(key), (view, status) -> ended(key, view, status));
         HealthView other = views.putIfAbsent(key, created);
         if (other != null) {
             memory.release(key.bytes());
@@ -250,6 +217,20 @@ public final class StreamedHealth implements Router, AutoCloseable {
         }
         created.begin();
         return created;
+    }
+
+    /** Reads all instances of a view from a server. */
+    Reply<RpcResponse<IndexedCheckServiceNodes>> query(ViewKey key) {
+        return delegate.call(HealthMethods.SERVICE_NODES, key.query(datacenter), Caller.SELF);
+    }
+
+    /** Returns the memory that all views share. */
+    HeapPool memory() {
+        return memory;
+    }
+
+    boolean isClosed() {
+        return closed;
     }
 
     private void remove(ViewKey key, HealthView view) {

@@ -6,6 +6,7 @@ import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.server.dispatch.HeldPermissions;
 import dev.praetor.server.route.StreamAdmission;
 import dev.praetor.server.watch.Watches;
@@ -48,6 +49,11 @@ public final class Subscribe implements Method {
     @Override
     public void call(Request request, Responder responder) {
         SubscribeRequest subscription = SubscribeRequest.read(request.message());
+        if (subscription.topic() == LeaderContact.TOPIC) {
+            QueryMeta meta = watches.metaSource().meta(0);
+            new LeaderContact(meta.lastContact(), meta.knownLeader()).send(responder);
+            return;
+        }
         Status tooLong = subscription.lengthError();
         Status error = tooLong == null ? Topics.validate(subscription) : tooLong;
         if (error != null) {

@@ -57,6 +57,9 @@ public final class RpcKeys {
     public static final Key<Boolean> USE_STREAMING_BACKEND = KEYS.flag(
                     "use_streaming_backend", true, "UseStreamingBackend")
             .doc("Serves blocking health queries from streams.");
+    public static final Key<Boolean> USE_LOCAL_READS = KEYS.flag("use_local_reads", true)
+            .doc("Lets a client agent serve DNS and stale health queries from streams, and DNS from its last results"
+                    + " while no server responds.");
     public static final Key<Double> ENTRY_FETCH_RATE = RELOADABLE
             .decimal("cache.entry_fetch_rate", Double.POSITIVE_INFINITY, "Cache.EntryFetchRate")
             .doc("[Fetches](#rate-limits) per second for each entry in the agent cache.");

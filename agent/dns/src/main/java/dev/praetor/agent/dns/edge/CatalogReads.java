@@ -86,6 +86,7 @@ final class CatalogReads {
         options = new QueryOptionsBuilder()
                 .token(token.get())
                 .allowStale(settings.staleness().allowStale())
+                .maxStaleDuration(settings.staleness().maximum())
                 .useCache(settings.staleness().useCache())
                 .maxAge(settings.staleness().cacheMaximumAge())
                 .build();

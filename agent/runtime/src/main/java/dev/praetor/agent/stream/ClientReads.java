@@ -1,0 +1,123 @@
+package dev.praetor.agent.stream;
+
+import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
+import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.grpc.http2.GrpcObserver;
+import dev.praetor.protocol.Router;
+import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.client.Dialer;
+import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.route.ServerClient;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first steps of a client agent's request chain, which serve reads without a server where they can. An RPC passes
+ * {@link DnsFallback} if DNS sent it, and then {@link LocalReads} and {@link StreamedHealth}, unless a setting has
+ * disabled them. Thread-safe.
+ */
+public final class ClientReads implements AutoCloseable {
+
+    /**
+     * The parts of the agent that the steps use.
+     *
+     * @param permissions resolves tokens from the agent's ACL cache
+     * @param random must be thread-safe
+     */
+    public record Context(
+            String datacenter,
+            LocalPermissions permissions,
+            Metrics metrics,
+            Clock clock,
+            Timers timers,
+            RandomGenerator random) {}
+
+    /**
+     * The ways to reach the servers.
+     *
+     * @param router the rest of the request chain
+     * @param current the server that gets the RPCs
+     * @param all the servers to try if that one does not respond
+     */
+    public record Servers(
+            Router router,
+            Dialer dialer,
+            CallClient connections,
+            ServerClient.Destination current,
+            ServerRebalancer.Servers all) {}
+
+    private final Router router;
+    private final Router dnsRouter;
+    private final ServerOutage outage;
+    private final @Nullable StreamedHealth streamed;
+    private final @Nullable LastResults lastResults;
+
+    public ClientReads(RuntimeConfig config, Context agent, Servers servers, GrpcObserver observer) {
+        ServerProbe probe = ServerProbe.over(servers.connections(), agent.datacenter());
+        outage = new ServerOutage(servers.current(), servers.all(), probe, agent.timers(), agent.random());
+        Router remote = outage.observing(servers.router());
+        streamed = config.get(RpcKeys.USE_STREAMING_BACKEND)
+                ? new StreamedHealth(
+                        remote,
+                        servers.dialer(),
+                        servers.current(),
+                        agent.datacenter(),
+                        config.queryTimes(),
+                        agent.timers(),
+                        agent.random(),
+                        observer)
+                : null;
+        boolean enabled = config.get(RpcKeys.USE_LOCAL_READS);
+        boolean deniesInOutage =
+                config.get(AclKeys.ENABLED) && config.remoteAcls().downPolicy().equals("deny");
+        LastResults last = enabled && !deniesInOutage
+                ? new LastResults(
+                        agent,
+                        config.remoteAcls().ttls().token(),
+                        HeapShare.LAST_DNS_RESULTS.bytes(),
+                        outage::isOngoing)
+                : null;
+        lastResults = last;
+        Router forDns;
+        if (enabled && streamed != null) {
+            LocalReads local = new LocalReads(streamed, probe, agent, last == null ? _ -> {} : last::forget);
+            router = local;
+            forDns = local::callForDns;
+        } else {
+            router = streamed == null ? remote : streamed;
+            forDns = router;
+        }
+        dnsRouter = last == null ? forDns : new DnsFallback(forDns, last, outage, agent);
+    }
+
+    public Router router() {
+        return router;
+    }
+
+    /** Returns the router for DNS. Its stale reads must set {@code maxStaleDuration}, where zero is a bound too. */
+    public Router dnsRouter() {
+        return dnsRouter;
+    }
+
+    /** Returns whether DNS currently uses its last known results, because no server responds. */
+    public boolean isInOutage() {
+        return outage.isOngoing();
+    }
+
+    @Override
+    public void close() {
+        outage.close();
+        if (streamed != null) {
+            streamed.close();
+        }
+        if (lastResults != null) {
+            lastResults.close();
+        }
+    }
+}

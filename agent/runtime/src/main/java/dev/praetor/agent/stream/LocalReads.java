@@ -1,0 +1,218 @@
+package dev.praetor.agent.stream;
+
+import dev.praetor.base.memory.BoundedCache;
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.metrics.Gauge;
+import dev.praetor.base.metrics.Sample;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
+
+/**
+ * The router that serves the stale health queries of often read services from their views, and makes them show this
+ * agent's own writes. Every other call passes through. Thread-safe.
+ */
+final class LocalReads implements Router {
+
+    /** The maximum number of views for local reads. */
+    private static final int MAX_VIEWS = 1024;
+
+    /** The limits for the services without a view whose reads are counted. */
+    private static final int MAX_CANDIDATES = 4096;
+
+    private static final int MAX_CANDIDATE_BYTES = 2 << 20;
+    private static final int CANDIDATE_BYTES = 256;
+
+    private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(10);
+
+    /** How long a read waits for a result with this agent's last write. A stale read must work without a leader. */
+    private static final Duration WRITE_PATIENCE = Duration.ofSeconds(1);
+
+    private final StreamedHealth streams;
+    private final String datacenter;
+    private final Clock clock;
+    private final Timers timers;
+    private final Consumer<String> onDenied;
+    private final Sample servedReads;
+    private final RecentWrites writes;
+    private final LocalView.Context context;
+    private final ConcurrentMap<ViewKey, LocalView> views = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ServerStreams.Origin, StreamContact> contacts = new ConcurrentHashMap<>();
+    private final BoundedCache<ViewKey, ViewPolicy> candidates =
+            new BoundedCache<>(MAX_CANDIDATES, MAX_CANDIDATE_BYTES);
+
+    /**
+     * @param streams owns the views, and handles all other calls. Closing it stops this router too
+     * @param onDenied gets the token of a stream that a server has rejected
+     */
+    LocalReads(StreamedHealth streams, ServerProbe probe, ClientReads.Context agent, Consumer<String> onDenied) {
+        this.streams = streams;
+        this.datacenter = agent.datacenter();
+        this.clock = agent.clock();
+        this.timers = agent.timers();
+        this.onDenied = onDenied;
+        servedReads = agent.metrics().counter("client.local_reads");
+        Gauge openViews = agent.metrics().gauge("client.local_views");
+        agent.metrics().collector(() -> openViews.set(views.size()));
+        writes = new RecentWrites(clock.nanoTime());
+        context = new LocalView.Context(
+                streams,
+                origin -> contacts.computeIfAbsent(origin, key -> new StreamContact(key, probe, agent.clock())),
+                writes,
+                agent.permissions());
+        timers.schedule(REVIEW_INTERVAL, this::review);
+    }
+
+    @Override
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+        return route(method, request, caller, false);
+    }
+
+    /** Like {@link #call}, for DNS, which shows less of a result and so can be served locally more often. */
+    <Q, R> Reply<RpcResponse<R>> callForDns(Method<Q, R> method, Q request, Caller caller) {
+        return route(method, request, caller, true);
+    }
+
+    @SuppressWarnings("unchecked") // the method determines the response type
+    private <Q, R> Reply<RpcResponse<R>> route(Method<Q, R> method, Q request, Caller caller, boolean forDns) {
+        String target = method.routing().datacenter().apply(request);
+        if (!target.isEmpty() && !target.equals(datacenter)) {
+            return streams.call(method, request, caller);
+        }
+        if (request instanceof ServiceSpecificRequest query
+                && method.name().equals(HealthMethods.SERVICE_NODES.name())
+                && isPlainStale(query.options())) {
+            return (Reply<RpcResponse<R>>) (Reply<?>) read(query, caller, forDns);
+        }
+        List<WriteTarget> targets = WriteTarget.of(method, request);
+        Reply<RpcResponse<R>> reply = streams.call(method, request, caller);
+        return targets.isEmpty()
+                ? reply
+                : reply.map(response -> {
+                    // The index of a write that the primary datacenter may have made says nothing about this one.
+                    long index = targets.contains(WriteTarget.EVERYTHING) ? 0 : response.writeIndex();
+                    writes.add(targets, index, clock.nanoTime());
+                    return response;
+                });
+    }
+
+    private static boolean isPlainStale(QueryOptions options) {
+        return options.allowStale()
+                && options.minQueryIndex() == 0
+                && !options.requireConsistent()
+                && !options.useCache()
+                && options.at() == null
+                && options.minAppliedIndex() == null;
+    }
+
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> read(
+            ServiceSpecificRequest request, Caller caller, boolean forDns) {
+        long now = clock.nanoTime();
+        if (!request.peerName().isEmpty() || !streams.canFollow(request)) {
+            return fromServer(request, caller, now);
+        }
+        ViewKey key = ViewKey.of(request);
+        LocalView view = views.get(key);
+        if (view == null) {
+            // Only successful reads count, so an outage or an unknown token opens no stream.
+            return fromServer(request, caller, now).map(response -> {
+                count(key);
+                return response;
+            });
+        }
+        RpcResponse<IndexedCheckServiceNodes> response = view.read(request, forDns, now);
+        if (response == null) {
+            return fromServer(request, caller, now);
+        }
+        servedReads.increment();
+        return Reply.of(response);
+    }
+
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> fromServer(
+            ServiceSpecificRequest request, Caller caller, long now) {
+        QueryOptions afterWrite = writes.including(request.options(), now);
+        if (afterWrite == null) {
+            return streams.call(HealthMethods.SERVICE_NODES, request, caller);
+        }
+        ServiceSpecificRequest fresh =
+                ServiceSpecificRequestBuilder.from(request).options(afterWrite).build();
+        return HedgedRead.of(
+                streams.call(HealthMethods.SERVICE_NODES, fresh, caller),
+                WRITE_PATIENCE,
+                timers,
+                _ -> streams.call(HealthMethods.SERVICE_NODES, request, caller));
+    }
+
+    private void count(ViewKey key) {
+        long now = clock.nanoTime();
+        ViewPolicy policy = candidates.get(key);
+        if (policy == null) {
+            policy = new ViewPolicy(now);
+            candidates.put(key, policy, CANDIDATE_BYTES + key.nameBytes());
+        }
+        if (policy.opensAfterRead(now) && !open(key, policy, now)) {
+            policy.closed(now);
+        }
+    }
+
+    /** Leaves half of the memory to blocking queries, for which a stream saves more, and to growth. */
+    private boolean open(ViewKey key, ViewPolicy policy, long now) {
+        HeapPool memory = streams.memory();
+        HealthView view =
+                views.size() < MAX_VIEWS && memory.reserved() < memory.allowance() / 2 ? streams.view(key) : null;
+        if (view == null) {
+            return false;
+        }
+        LocalView opened = new LocalView(context, key, view, policy, now);
+        if (views.putIfAbsent(key, opened) != null) {
+            return false;
+        }
+        view.pin(status -> {
+            remove(key, opened);
+            if (HealthView.isTokenDenied(status)) {
+                onDenied.accept(key.token());
+            }
+        });
+        return true;
+    }
+
+    private void remove(ViewKey key, LocalView view) {
+        if (views.remove(key, view)) {
+            candidates.put(key, view.release(clock.nanoTime()), CANDIDATE_BYTES + key.nameBytes());
+        }
+    }
+
+    private void review() {
+        if (streams.isClosed()) {
+            return;
+        }
+        timers.schedule(REVIEW_INTERVAL, this::review);
+        Set<ServerStreams.Origin> inUse = new HashSet<>();
+        views.forEach((key, view) -> {
+            HealthView.Live live = view.view().live();
+            if (!view.review(clock.nanoTime())) {
+                view.view().unpin();
+                remove(key, view);
+            } else if (live != null) {
+                inUse.add(live.origin());
+            }
+        });
+        contacts.keySet().retainAll(inUse);
+    }
+}

@@ -1,0 +1,264 @@
+package dev.praetor.agent.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeBuilder;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.QueryMeta;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.members.ServerRebalancer;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** DNS reads through an outage of two scripted servers. Everything runs on the test's thread. */
+final class DnsFallbackTest {
+
+    private enum Health {
+        UP,
+        KILLED,
+        FROZEN
+    }
+
+    private static final String TOKEN = "secret";
+    private static final QueryMeta META = new QueryMeta(1, Duration.ZERO, true, "", false, 0, false);
+    private static final ServerAddress FIRST =
+            new ServerAddress("dc1", "s1", new InetSocketAddress("127.0.0.1", 1), false);
+    private static final ServerAddress SECOND =
+            new ServerAddress("dc1", "s2", new InetSocketAddress("127.0.0.1", 2), false);
+
+    private final ManualClock clock = new ManualClock();
+    private final ManualTimers timers = new ManualTimers(clock);
+    private final Map<ServerAddress, Health> health = new HashMap<>(Map.of(FIRST, Health.UP, SECOND, Health.UP));
+    private ServerAddress current = FIRST;
+    private String address = "10.0.0.1";
+    private @Nullable Authorizer authorizer = Authorizer.everything();
+    private Duration readTime = Duration.ZERO;
+    private QueryOptions options = new QueryOptionsBuilder()
+            .token(TOKEN)
+            .allowStale(true)
+            .maxStaleDuration(Duration.ofDays(1))
+            .build();
+    private ServerOutage outage;
+    private DnsFallback dns;
+
+    @BeforeEach
+    void start() {
+        ServerRebalancer.Servers all = new ServerRebalancer.Servers() {
+            @Override
+            public List<ServerAddress> shuffled() {
+                return List.of(SECOND, FIRST);
+            }
+
+            @Override
+            public void prefer(ServerAddress server) {
+                current = server;
+            }
+
+            @Override
+            public void noneResponded() {}
+        };
+        ServerProbe probe = server -> switch (health.get(server)) {
+            case UP -> Reply.of(META);
+            case KILLED -> Reply.failed(new RpcException("connection refused"));
+            case FROZEN -> new PendingReply<>();
+        };
+        ClientReads.Context agent = new ClientReads.Context(
+                "dc1",
+                _ -> authorizer == null ? Reply.failed(unknownToken()) : Reply.of(new Permissions(authorizer, "id")),
+                new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers),
+                clock,
+                timers,
+                new Random(1));
+        outage = new ServerOutage(() -> current, all, probe, timers, agent.random());
+        LastResults results = new LastResults(agent, Duration.ofSeconds(30), 50_000, outage::isOngoing);
+        dns = new DnsFallback(outage.observing(this::callServer), results, outage, agent);
+    }
+
+    private static RpcException unknownToken() {
+        return new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found");
+    }
+
+    /** A read of a killed server is held, so it fails no sooner than one of a frozen server. */
+    @SuppressWarnings("unchecked")
+    private <Q, R> Reply<RpcResponse<R>> callServer(Method<Q, R> method, Q request, Caller caller) {
+        PendingReply<RpcResponse<R>> reply = new PendingReply<>();
+        Node node = new NodeBuilder().node("N1").address(address).build();
+        Object found = new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, null, null)), META);
+        if (health.get(current) == Health.UP) {
+            timers.schedule(readTime, () -> {
+                if (authorizer == null) {
+                    reply.fail(unknownToken());
+                } else {
+                    reply.succeed(new RpcResponse<>((R) found, Encodings.NONE));
+                }
+            });
+        }
+        return reply;
+    }
+
+    private void setAll(Health state) {
+        health.replaceAll((_, _) -> state);
+    }
+
+    /** Returns the value or the error message that a read has after some time, or "waiting". */
+    private <Q, R> String within(long millis, Method<Q, R> method, Q request, Function<R, String> value) {
+        CompletableFuture<String> result = new CompletableFuture<>();
+        dns.call(method, request, Caller.SELF)
+                .whenDone(outcome -> result.complete(
+                        switch (outcome) {
+                            case Outcome.Success<RpcResponse<R>>(RpcResponse<R> response) ->
+                                value.apply(response.value());
+                            case Outcome.Failure<RpcResponse<R>>(Throwable cause) -> cause.getMessage();
+                        }));
+        timers.advance(Duration.ofMillis(millis));
+        return result.getNow("waiting");
+    }
+
+    private String resolve(String service, long millis) {
+        ServiceSpecificRequest request = new ServiceSpecificRequestBuilder()
+                .serviceName(service)
+                .options(options)
+                .build();
+        return within(
+                millis,
+                HealthMethods.SERVICE_NODES,
+                request,
+                found -> found.nodes().getFirst().node().address());
+    }
+
+    private String resolveNode(String name) {
+        NodeSpecificRequest request = new NodeSpecificRequest("", name, "", false, options);
+        return within(
+                1500,
+                CatalogMethods.NODE_SERVICES,
+                request,
+                found -> found.nodeServices().node().address());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILLED", "FROZEN"})
+    void onlyTheFirstReadOfAnOutageWaits(String state) {
+        resolve("web", 0);
+        setAll(Health.valueOf(state));
+        assertThat(resolve("web", state.equals("KILLED") ? 300 : 1200)).isEqualTo("10.0.0.1");
+        assertThat(resolve("web", 0)).isEqualTo("10.0.0.1");
+        assertThat(resolve("db", 0)).contains("not resolved in the past hour");
+        timers.advance(Duration.ofHours(3));
+        assertThat(resolve("web", 0)).isEqualTo("10.0.0.1");
+    }
+
+    @Test
+    void theOutageEndsWithoutAReadWhenAServerReturns() {
+        resolve("web", 0);
+        setAll(Health.KILLED);
+        resolve("web", 300);
+        address = "10.0.0.2";
+        health.put(SECOND, Health.UP);
+        timers.advance(Duration.ofSeconds(3));
+        assertThat(resolve("web", 0)).isEqualTo("10.0.0.2");
+    }
+
+    @Test
+    void aSlowReadOrOneFrozenServerIsNoOutage() {
+        resolve("web", 0);
+        address = "10.0.0.2";
+        readTime = Duration.ofSeconds(3);
+        assertThat(resolve("web", 3000)).isEqualTo("10.0.0.2");
+        address = "10.0.0.3";
+        readTime = Duration.ZERO;
+        health.put(FIRST, Health.FROZEN);
+        assertThat(resolve("web", 500)).isEqualTo("10.0.0.3");
+        timers.advance(Duration.ofSeconds(1));
+        assertThat(outage.isOngoing()).isFalse();
+    }
+
+    @Test
+    void resolvesTheNodesOfKnownInstancesForTheSameToken() {
+        resolve("web", 0);
+        setAll(Health.FROZEN);
+        assertThat(resolveNode("n1")).isEqualTo("10.0.0.1");
+        assertThat(resolveNode("n2")).startsWith("No server responds");
+        options = QueryOptionsBuilder.from(options).token("other").build();
+        assertThat(resolveNode("n1")).startsWith("No server responds");
+        assertThat(resolve("web", 0)).startsWith("No server responds");
+    }
+
+    @Test
+    void honorsMaxStaleAndAllowStale() {
+        options = QueryOptionsBuilder.from(options)
+                .maxStaleDuration(Duration.ofSeconds(10))
+                .build();
+        resolve("web", 0);
+        setAll(Health.KILLED);
+        assertThat(resolve("web", 11_000)).isEqualTo("10.0.0.1");
+        assertThat(resolve("web", 0)).contains("11s old", "max_stale");
+        options = QueryOptionsBuilder.from(options).allowStale(false).build();
+        assertThat(resolve("web", 5000)).isEqualTo("waiting");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"denied", "deleted", "narrowed"})
+    void aTokenLosesItsResults(String change) {
+        resolve("web", 0);
+        authorizer = change.equals("narrowed") ? Authorizer.nothing() : null;
+        if (change.equals("denied")) {
+            assertThat(resolve("db", 0)).isEqualTo("ACL not found");
+        } else {
+            timers.advance(Duration.ofSeconds(10));
+        }
+        setAll(Health.KILLED);
+        resolveNode("n1");
+        assertThat(resolve("web", 0)).startsWith("No server responds");
+    }
+
+    @Test
+    void keepsResultsForAnHourAndWithinTheByteLimit() {
+        for (int count = 0; count < 200; count++) {
+            resolve("service" + count, 0);
+        }
+        timers.advance(Duration.ofMinutes(59));
+        setAll(Health.KILLED);
+        assertThat(resolve("service199", 300)).isEqualTo("10.0.0.1");
+        assertThat(resolve("service0", 0)).startsWith("No server responds");
+        setAll(Health.UP);
+        timers.advance(Duration.ofMinutes(7));
+        setAll(Health.KILLED);
+        resolveNode("n1");
+        assertThat(resolve("service199", 0)).startsWith("No server responds");
+    }
+}
