@@ -11,10 +11,12 @@ public enum HeapShare {
     EXTERNAL_CHECKS(Kind.DATA, 8, "the definitions of the external-node checks that the servers run"),
 
     HTTP_REQUESTS(Kind.POOL, 4, "HTTP requests in progress"),
+    RPC_CONNECTIONS(Kind.POOL, 4, "connections to the server port"),
     RPC_INPUT(Kind.POOL, 4, 64, 0, "partly received RPC requests"),
     RPC_CALLS(Kind.POOL, 4, "RPC requests in progress, including blocking queries"),
     RELAYED_CALLS(Kind.POOL, 8, "relayed and held RPC requests during a migration"),
     GRPC_SERVER_PORT(Kind.POOL, 4, "gRPC connections and calls on the server port"),
+    SUBSCRIBED_SERVICES(Kind.POOL, 8, "the services that a server streams to client agents"),
     GRPC_PORTS(Kind.POOL, 8, "connections and calls on the gRPC ports"),
     GOSSIP_STREAMS(Kind.POOL, 8, 8, 64, "incoming gossip streams"),
     PEER_MESSAGES(Kind.POOL, 8, 0, 64, "the unprocessed messages of one peer"),

@@ -39,6 +39,14 @@ public interface Responder {
      */
     default void ignoreLeadingField(int field) {}
 
+    /**
+     * Declares that the handler no longer holds the request or its metadata, so that they stop counting toward the memory
+     * limit of a long-running call.
+     *
+     * @param heldBytes the size of what the handler holds for the call instead
+     */
+    default void releaseRequest(long heldBytes) {}
+
     /** Sets metadata for the response headers, which precede the first message. Names must be lowercase. */
     default void setMetadata(Map<String, String> metadata) {}
 

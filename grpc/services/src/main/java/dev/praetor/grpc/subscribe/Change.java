@@ -5,13 +5,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change to one instance.
  *
  * @param instance the current state, or the last state if the instance was removed
+ * @param renamedFrom the previous state if it had another service name, which other tokens may be able to read
  */
-record Change(CheckServiceNode instance, boolean removed) {
+record Change(CheckServiceNode instance, boolean removed, @Nullable CheckServiceNode renamedFrom) {
+
+    Change(CheckServiceNode instance, boolean removed) {
+        this(instance, removed, null);
+    }
 
     /** The identity of an instance for clients. */
     private record Key(String node, String serviceId) {
@@ -41,13 +47,19 @@ record Change(CheckServiceNode instance, boolean removed) {
         }
         List<Change> upserts = new ArrayList<>();
         for (CheckServiceNode instance : after.subList(start, after.size() - end)) {
-            if (!instance.equals(known.remove(Key.of(instance)))) {
-                upserts.add(new Change(instance, false));
+            CheckServiceNode previous = known.remove(Key.of(instance));
+            if (!instance.equals(previous)) {
+                boolean renamed = previous != null && !serviceOf(previous).equals(serviceOf(instance));
+                upserts.add(new Change(instance, false, renamed ? previous : null));
             }
         }
         List<Change> changes = new ArrayList<>();
         known.values().forEach(instance -> changes.add(new Change(instance, true)));
         changes.addAll(upserts);
         return changes;
+    }
+
+    private static String serviceOf(CheckServiceNode instance) {
+        return instance.service() == null ? "" : instance.service().service();
     }
 }

@@ -1,35 +1,30 @@
 package dev.praetor.grpc.subscribe;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in a linked list of encoded changes, shared by all subscribers. Each subscriber holds its last step, and steps
- * that no subscriber can reach are garbage collected.
+ * A position in a linked list of updates, shared by all subscribers. Each subscriber holds the step that it has reached,
+ * and a step holds only what follows it, so an update is garbage once every subscriber has sent it.
  */
 final class Step {
 
-    private final byte[] events;
+    /** Published by the write to {@link #next}. */
+    private @Nullable Update update;
+
     private volatile @Nullable Step next;
 
-    /** Creates an initial step with no events. */
-    Step() {
-        this.events = new byte[0];
-    }
-
-    private Step(byte[] events) {
-        this.events = events;
-    }
-
-    /** Appends and returns the next step. */
-    Step append(byte[] nextEvents) {
-        Step added = new Step(nextEvents);
+    /** Appends an update, and returns the step after it. */
+    Step append(Update following) {
+        Step added = new Step();
+        update = following;
         next = added;
         return added;
     }
 
-    /** Returns the framed events of this step. */
-    byte[] events() {
-        return events;
+    /** Returns the update that leads to the next step, which must exist. */
+    Update update() {
+        return Objects.requireNonNull(update);
     }
 
     /** Returns the next step, or {@code null} if this is the latest. */

@@ -1,11 +1,8 @@
 package dev.praetor.grpc.subscribe;
 
 import dev.praetor.grpc.Responder;
-import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.protocol.RpcException;
-import dev.praetor.server.dispatch.HeldPermissions;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -13,16 +10,23 @@ import org.jspecify.annotations.Nullable;
  * One subscribed client. Its delivery state is confined to its connection's event loop; the other methods are
  * thread-safe.
  */
-final class Subscriber implements HeldPermissions.EndListener {
+final class Subscriber {
 
-    private static final Status ACL_CHANGED =
-            new Status(Code.ABORTED, "subscription closed by server, ACL change occurred");
+    static final Status RESET =
+            new Status(Code.ABORTED, "subscription closed by server, client must reset state and resubscribe");
+
+    /**
+     * Client agents reject messages above 8 MiB. For a larger batch, the subscriber is reset and gets a snapshot, which
+     * is split into many messages.
+     */
+    private static final int MAX_BATCH_BYTES = 4 << 20;
 
     /** How many bytes a client that is not reading may fall behind before its stream is reset. */
     private static final long MAX_LAG_BYTES = 8L << 20;
 
     private final Responder responder;
     private final boolean resuming;
+    private final Visibility visibility;
     private @Nullable Step lastSent;
 
     /** Bytes of changes that were queued since the connection last caught up. */
@@ -31,9 +35,14 @@ final class Subscriber implements HeldPermissions.EndListener {
     /**
      * @param resuming whether the client has state from an earlier stream, which it must discard
      */
-    Subscriber(Responder responder, boolean resuming) {
+    Subscriber(Responder responder, boolean resuming, Visibility visibility) {
         this.responder = responder;
         this.resuming = resuming;
+        this.visibility = visibility;
+    }
+
+    Visibility visibility() {
+        return visibility;
     }
 
     Executor loop() {
@@ -65,20 +74,24 @@ final class Subscriber implements HeldPermissions.EndListener {
         }
         for (Step next = last.next(); next != null; next = next.next()) {
             lastSent = next;
-            lagBytes = responder.isDrained() ? 0 : lagBytes + next.events().length;
-            if (lagBytes > MAX_LAG_BYTES) {
-                responder.reset();
-            }
-            responder.send(next.events());
+            send(last.update().eventsFor(visibility));
+            last = next;
         }
+    }
+
+    private void send(byte[] events) {
+        if (events.length > MAX_BATCH_BYTES) {
+            responder.end(RESET);
+            return;
+        }
+        lagBytes = responder.isDrained() ? 0 : lagBytes + events.length;
+        if (lagBytes > MAX_LAG_BYTES) {
+            responder.reset();
+        }
+        responder.send(events);
     }
 
     void end(Status status) {
         responder.end(status);
-    }
-
-    @Override
-    public void ended(@Nullable RpcException error) {
-        responder.end(error == null ? ACL_CHANGED : RpcStatuses.of(error));
     }
 }

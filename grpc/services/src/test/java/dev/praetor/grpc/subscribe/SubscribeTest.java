@@ -245,6 +245,28 @@ final class SubscribeTest {
         assertFails(subscribe("web", token.secretId(), 0, ""), Status.Code.UNAUTHENTICATED, "ACL not found");
     }
 
+    @Test
+    void filteredSnapshotsOfOneResultStayApart() {
+        for (int id = 10; id < 30; id++) {
+            register("a", "web" + id, "web", 80);
+            register("b", "web" + id, "web", 80);
+        }
+        GrpcClient.Call all = subscribe("web");
+        assertThat(next(all)).containsExactly("+a/web10:80");
+        for (String nodeName : List.of("a", "b")) {
+            ACLPolicy rules = new ACLPolicyBuilder()
+                    .name(nodeName)
+                    .rules("service \"web\" { policy = \"read\" } node \"" + nodeName + "\" { policy = \"read\" }")
+                    .build();
+            ACLToken token = token(call(AclMethods.POLICY_SET, new ACLPolicySetRequest(rules, "", AS_ROOT)));
+            GrpcClient.Call call = subscribe("web", token.secretId(), 0, "");
+            for (int id = 10; id < 30; id++) {
+                assertThat(next(call)).containsExactly("+" + nodeName + "/web" + id + ":80");
+            }
+            assertThat(next(call)).containsExactly("end of snapshot");
+        }
+    }
+
     private static void assertFails(GrpcClient.Call call, Status.Code code, String text) {
         Status end = call.end();
         assertThat(end.getCode()).isEqualTo(code);

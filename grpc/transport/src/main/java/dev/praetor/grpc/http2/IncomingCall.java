@@ -17,7 +17,10 @@ final class IncomingCall implements Responder {
     /** The maximum number of responses queued for a streaming client. */
     static final int MAX_UNSENT_RESPONSES = 64;
 
-    /** The estimated size in bytes of a call with an empty request, including the state of a subscription. */
+    /** The size in bytes of a call with its HTTP/2 stream and its deadline. */
+    private static final int STREAM_BYTES = 768;
+
+    /** The estimated size in bytes of a call with an empty request, including the state of its handler. */
     private static final int EMPTY_CALL_BYTES = 2560;
 
     /** A decoded request takes up to about this many times the size of its message. */
@@ -259,6 +262,15 @@ final class IncomingCall implements Responder {
                         earlier.run();
                         listener.run();
                     };
+        });
+    }
+
+    @Override
+    public void releaseRequest(long heldBytes) {
+        connection.onLoop(() -> {
+            if (!streamClosed) {
+                charge(Math.min(charged, STREAM_BYTES + heldBytes));
+            }
         });
     }
 

@@ -94,6 +94,12 @@ public final class RawClient implements AutoCloseable {
         }
     }
 
+    /** Skips to the next headers of any call. */
+    public Http2Headers nextHeaders() throws IOException, Http2Exception {
+        Frame frame = next(HEADERS);
+        return decoder.decodeHeaders(frame.stream(), Unpooled.wrappedBuffer(frame.payload()));
+    }
+
     /** Skips to the next headers that end a call. */
     public Http2Headers trailers() throws IOException, Http2Exception {
         while (true) {
