@@ -51,6 +51,11 @@ final class PlainTransport implements TransportSecurity {
     }
 
     @Override
+    public @Nullable String enrolledNode(SSLSession session) {
+        return null;
+    }
+
+    @Override
     public @Nullable String serverRejection(@Nullable SSLSession session) {
         return null;
     }

@@ -60,6 +60,13 @@ public interface TransportSecurity {
     @Nullable
     String admit(Channel channel, SSLSession session);
 
+    /**
+     * Returns the name of the enrolled node that a peer's certificate claims, or {@code null}. The claim is trustworthy
+     * only if the handshake required a client certificate.
+     */
+    @Nullable
+    String enrolledNode(SSLSession session);
+
     /** Describes an inbound or outbound TLS failure for the log. */
     String reason(SSLException failure);
 

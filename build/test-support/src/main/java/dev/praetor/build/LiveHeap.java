@@ -35,9 +35,11 @@ public record LiveHeap(Map<String, Long> bytesByClass) {
     /** The baseline is reachable during the final measurement, so it must count an object like itself. */
     private static LiveHeap baseline() {
         LiveHeap ballast = measure();
-        LiveHeap baseline = measure();
-        Reference.reachabilityFence(ballast);
-        return baseline;
+        try {
+            return measure();
+        } finally {
+            Reference.reachabilityFence(ballast);
+        }
     }
 
     private static LiveHeap measure() {

@@ -36,6 +36,8 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     /** The name of the handler below TLS. */
     private static final String INTERCEPTOR_NAME = "request end";
 
+    private static final String HANDSHAKE_NAME = "handshake";
+
     private enum Layer {
         PLAIN(Start.ANNOUNCED),
         TLS(Start.ANNOUNCED),
@@ -51,15 +53,27 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
 
     private final TransportSecurity security;
     private final Dispatch dispatch;
+    private final HandshakeScheduler handshakes;
+    private final Rejections rejections;
+    private final ConnectionSlots.Slot slot;
     private final long timeoutMillis;
     private Layer layer = Layer.PLAIN;
     private @Nullable SslHandler tls;
     private @Nullable Future<?> deadline;
     private boolean settled;
 
-    FirstByte(TransportSecurity security, Dispatch dispatch, long timeoutMillis) {
+    FirstByte(
+            TransportSecurity security,
+            Dispatch dispatch,
+            HandshakeScheduler handshakes,
+            Rejections rejections,
+            ConnectionSlots.Slot slot,
+            long timeoutMillis) {
         this.security = security;
         this.dispatch = dispatch;
+        this.handshakes = handshakes;
+        this.rejections = rejections;
+        this.slot = slot;
         this.timeoutMillis = timeoutMillis;
     }
 
@@ -145,6 +159,12 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     }
 
     private void startTls(ChannelHandlerContext context, Layer kind, ByteBuf rest) {
+        String rejection = slot.startTls();
+        if (rejection != null) {
+            rest.release();
+            reject(context, rejection);
+            return;
+        }
         SSLEngine engine;
         try {
             engine = security.newServerEngine(kind.start);
@@ -161,12 +181,14 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         if (kind == Layer.NATIVE_TLS) {
             engine.setHandshakeApplicationProtocolSelector((ignored, names) -> selectAlpn(names));
         }
-        SslHandler handler = new SslHandler(engine);
+        QueuedHandshake steps = new QueuedHandshake(handshakes, rejections, context.channel(), slot.isServer());
+        SslHandler handler = new SslHandler(engine, steps);
         tls = handler;
         // This handler's deadline also covers the TLS handshake.
         handler.setHandshakeTimeoutMillis(0);
         handler.handshakeFuture().addListener(done -> onHandshakeDone(context, done.isSuccess() ? null : done.cause()));
         CloseNotifyInterceptor interceptor = new CloseNotifyInterceptor();
+        context.pipeline().addBefore(context.name(), HANDSHAKE_NAME, steps);
         context.pipeline().addBefore(context.name(), INTERCEPTOR_NAME, interceptor);
         context.pipeline().addBefore(context.name(), "tls", handler);
         ChannelHandlerContext below = context.pipeline().context(INTERCEPTOR_NAME);
@@ -207,12 +229,21 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
             end(context);
             return;
         }
+        context.pipeline().remove(HANDSHAKE_NAME);
+        // Unless a certificate is required, the handshake accepts any, and a client could claim to be many nodes.
+        SSLEngine engine = handler.engine();
+        String node = engine.getNeedClientAuth() ? security.enrolledNode(engine.getSession()) : null;
+        String rejection = node == null ? null : slot.moveTo(node);
+        if (rejection != null) {
+            reject(context, rejection);
+            return;
+        }
         if (layer == Layer.INSECURE_TLS) {
             handOver(context, PortProtocol.INSECURE, context.alloc().buffer(0));
             return;
         }
         if (layer == Layer.NATIVE_TLS) {
-            String name = handler.engine().getApplicationProtocol();
+            String name = engine.getApplicationProtocol();
             PortProtocol protocol = name == null ? null : PortProtocol.ofAlpn(name);
             if (protocol == null) {
                 LOG.atError()
@@ -235,6 +266,9 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         SslHandler handler = tls;
         if (handler != null && protocol != PortProtocol.SNAPSHOT) {
             context.pipeline().remove(INTERCEPTOR_NAME);
+        }
+        if (protocol == PortProtocol.GRPC) {
+            slot.handToGrpc();
         }
         boolean accepted = dispatch.accept(
                 context.channel(),
@@ -264,6 +298,11 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // The handshake listener logs handshake failures, and a connection reset is not worth logging.
+        end(context);
+    }
+
+    private void reject(ChannelHandlerContext context, String reason) {
+        rejections.log(context.channel(), reason);
         end(context);
     }
 

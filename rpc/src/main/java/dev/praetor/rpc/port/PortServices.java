@@ -5,8 +5,10 @@ import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.ChannelTakeover;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.SnapshotRpcHandler;
+import java.net.InetAddress;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,7 @@ public final class PortServices {
     private final Map<PortProtocol, ChannelTakeover> takeovers = new EnumMap<>(PortProtocol.class);
 
     private volatile @Nullable SnapshotRpcHandler snapshots;
+    private volatile Predicate<InetAddress> servers = _ -> false;
 
     /**
      * @param calls handles all RPCs, whatever their transport
@@ -39,6 +42,16 @@ public final class PortServices {
     public PortServices snapshots(SnapshotRpcHandler handler) {
         snapshots = handler;
         return this;
+    }
+
+    /** Names the addresses of the other servers, which can connect even while client agents overload the port. */
+    public PortServices servers(Predicate<InetAddress> isServer) {
+        servers = isServer;
+        return this;
+    }
+
+    boolean isServer(InetAddress address) {
+        return servers.test(address);
     }
 
     CallHandler calls() {

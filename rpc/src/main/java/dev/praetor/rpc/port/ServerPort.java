@@ -2,7 +2,8 @@ package dev.praetor.rpc.port;
 
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.SocketErrors;
-import dev.praetor.rpc.CallOrigin;
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.RpcObserver;
 import dev.praetor.rpc.TransportSecurity;
@@ -13,13 +14,15 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The server port ({@code ports.server}, 8300): one listener for RPC, Raft and snapshots (wire-rpc.md section 1).
@@ -28,7 +31,6 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class ServerPort implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger("agent.server.rpc");
     private static final int BACKLOG = 1024;
 
     private final Loops loops;
@@ -36,7 +38,11 @@ public final class ServerPort implements AutoCloseable {
     private final TransportSecurity security;
     private final RpcObserver observer;
     private final Dispatch dispatch;
-    private final ConnectionCounts counts = new ConnectionCounts();
+    private final PortServices services;
+    private final ConnectionSlots slots = new ConnectionSlots(HeapPool.of(HeapShare.RPC_CONNECTIONS));
+    private final Rejections rejections = new Rejections();
+    private final ThreadPoolExecutor handshakeThreads = newHandshakeThreads();
+    private final HandshakeScheduler handshakes = new HandshakeScheduler(handshakeThreads);
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /**
@@ -54,7 +60,22 @@ public final class ServerPort implements AutoCloseable {
         this.limits = limits;
         this.security = security;
         this.observer = observer;
+        this.services = services;
         this.dispatch = new Dispatch(services, security, observer);
+    }
+
+    /** Handshakes may use half of the cores, which leaves the rest for Raft and for requests. */
+    private static ThreadPoolExecutor newHandshakeThreads() {
+        int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                count,
+                count,
+                1,
+                TimeUnit.MINUTES,
+                new LinkedBlockingQueue<>(),
+                new DefaultThreadFactory("rpc-handshake", true));
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
     }
 
     /**
@@ -86,15 +107,16 @@ public final class ServerPort implements AutoCloseable {
         }
     }
 
-    /** Returns the number of connections from a source address. */
+    /** Returns the number of connections that count against a source address. */
     public int connectionsOf(InetAddress client) {
-        return counts.of(client);
+        return slots.of(client);
     }
 
     /** Stops listening, closes all connections and cancels the calls in flight. Idempotent. */
     @Override
     public void close() {
         channels.close().awaitUninterruptibly();
+        handshakeThreads.shutdown();
     }
 
     /** Sets up an accepted connection, or closes it if the client is over its limit. */
@@ -109,19 +131,24 @@ public final class ServerPort implements AutoCloseable {
             }
             InetAddress client = remote.getAddress();
             PortLimits current = limits.get();
-            if (!counts.acquire(client, current.connectionsPerClient())) {
-                LOG.atError()
-                        .addKeyValue("conn", CallOrigin.from(channel.remoteAddress()))
-                        .log("rejecting RPC conn from because rpc_max_conns_per_client exceeded");
+            ConnectionSlots.Slot slot = slots.newSlot(current.connectionsPerClient(), services.isServer(client));
+            channel.closeFuture().addListener(_ -> slot.close());
+            String rejection = slot.open(client);
+            if (rejection != null) {
+                rejections.log(channel, rejection);
                 channel.close();
                 return;
             }
-            channel.closeFuture().addListener(closed -> counts.release(client));
             channels.add(channel);
             observer.accepted();
             channel.pipeline()
                     .addLast(new FirstByte(
-                            security, dispatch, current.handshakeTimeout().toMillis()));
+                            security,
+                            dispatch,
+                            handshakes,
+                            rejections,
+                            slot,
+                            current.handshakeTimeout().toMillis()));
         }
     }
 }

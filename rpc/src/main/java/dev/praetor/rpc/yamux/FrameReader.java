@@ -109,6 +109,7 @@ final class FrameReader {
             session.protocolError("recv window exceeded");
             return;
         }
+        session.onData();
         stream = target;
         payloadLeft = Integer.toUnsignedLong(length);
         finishes = (flags & Frames.FIN) != 0;

@@ -50,6 +50,9 @@ public final class Session {
     private boolean pinging;
     private long pingedAt;
 
+    /** When the last ping was sent, or data arrived after it. */
+    private long quietSince;
+
     /**
      * Starts a session.
      *
@@ -64,7 +67,7 @@ public final class Session {
         this.listener = listener;
         this.clock = clock;
         this.nextId = dialer ? 1 : 2;
-        this.pingedAt = clock.getAsLong();
+        this.quietSince = clock.getAsLong();
     }
 
     Output output() {
@@ -180,9 +183,10 @@ public final class Session {
             end("keepalive timeout");
             return settings.keepAlive();
         }
-        if (!pinging && now - pingedAt >= settings.keepAlive().toNanos()) {
+        if (!pinging && now - quietSince >= settings.keepAlive().toNanos()) {
             pinging = true;
             pingedAt = now;
+            quietSince = now;
             output.header(Frames.PING, Frames.SYN, 0, ++pingId);
         }
         boolean waiting = false;
@@ -195,7 +199,7 @@ public final class Session {
         }
         Duration next = pinging
                 ? settings.pingTimeout()
-                : settings.keepAlive().minusNanos(Math.min(settings.keepAlive().toNanos(), now - pingedAt));
+                : settings.keepAlive().minusNanos(Math.min(settings.keepAlive().toNanos(), now - quietSince));
         return waiting && next.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : next;
     }
 
@@ -221,6 +225,11 @@ public final class Session {
             output.header(Frames.GO_AWAY, 0, 0, PROTOCOL_ERROR);
             end(reason);
         }
+    }
+
+    /** Postpones the next ping, because data proves that the peer is alive. */
+    void onData() {
+        quietSince = now();
     }
 
     /** Handles a ping frame. */

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The timeouts and limits of a session, measured on the session's clock.
  *
- * @param keepAlive the interval between keepalive pings
+ * @param keepAlive the interval between keepalive pings while no data arrives
  * @param pingTimeout how long to wait for a ping response before ending the session
  * @param openTimeout how long to wait for a new stream's ACK before ending the session
  * @param closeTimeout how long to wait for the peer's FIN before resetting a closed stream

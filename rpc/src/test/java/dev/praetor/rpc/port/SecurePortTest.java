@@ -28,15 +28,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +107,47 @@ class SecurePortTest {
         body[4] = 0x40;
 
         assertThat(Calls.get(pool(tls).call(server, "Test.Echo", body, LONG))).isEqualTo(body);
+    }
+
+    @Test
+    void establishedConnectionsAreServedWhileAHandshakeComputes() throws Exception {
+        Semaphore verifying = new Semaphore(0);
+        Semaphore verified = new Semaphore(1);
+        X509TrustManager slow = new X509TrustManager() {
+            @Override
+            public void checkClientTrusted(X509Certificate[] chain, String type) {
+                verifying.release();
+                verified.acquireUninterruptibly();
+            }
+
+            @Override
+            public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+                throw new CertificateException("not a client's trust manager");
+            }
+
+            @Override
+            public X509Certificate[] getAcceptedIssuers() {
+                return new X509Certificate[0];
+            }
+        };
+        TestTls tls = new TestTls(TestTls.context("server", slow), TestTls.context("client"), true, "TLSv1.3");
+        ServerAddress server = port(tls);
+        // A client with its own context cannot resume the first one's session.
+        TestTls otherTls = TestTls.of("client", "TLSv1.3");
+        try (ConnectionPool established = new ConnectionPool(new Dialer(loops, tls), PoolSettings.CLIENT);
+                ConnectionPool arriving = new ConnectionPool(new Dialer(loops, otherTls), PoolSettings.CLIENT)) {
+            Calls.get(established.call(server, "Status.Ping", BODY, LONG));
+            CompletableFuture<byte[]> waiting = Calls.future(arriving.call(server, "Status.Ping", BODY, LONG));
+            verifying.acquire(2);
+
+            try {
+                assertThat(Calls.get(established.call(server, "Status.Ping", BODY, LONG)))
+                        .isEqualTo(BODY);
+            } finally {
+                verified.release();
+            }
+            assertThat(Calls.get(waiting)).isEqualTo(BODY);
+        }
     }
 
     @Test

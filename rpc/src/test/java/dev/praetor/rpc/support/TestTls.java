@@ -24,6 +24,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,11 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
 
     /** Returns a context with the named certificate, or with none if the name is null. */
     public static SSLContext context(@Nullable String name) {
+        return context(name, null);
+    }
+
+    /** Returns a context that verifies its peers with the given manager, or against the CA if that is null. */
+    public static SSLContext context(@Nullable String name, @Nullable TrustManager verifier) {
         try {
             KeyManager[] keys = null;
             if (name != null) {
@@ -65,7 +71,7 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(keys, trust.getTrustManagers(), null);
+            context.init(keys, verifier == null ? trust.getTrustManagers() : new TrustManager[] {verifier}, null);
             return context;
         } catch (GeneralSecurityException | IOException cause) {
             throw new IllegalStateException(cause);
@@ -137,6 +143,11 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
 
     @Override
     public @Nullable String admit(Channel channel, SSLSession session) {
+        return null;
+    }
+
+    @Override
+    public @Nullable String enrolledNode(SSLSession session) {
         return null;
     }
 

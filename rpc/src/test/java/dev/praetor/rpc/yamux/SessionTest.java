@@ -289,6 +289,20 @@ class SessionTest {
     }
 
     @Test
+    void dataPostponesThePing() {
+        clock.advance(Duration.ofSeconds(25));
+        dialer.receive(frame(Frames.DATA, 0, 1, 0));
+        clock.advance(Duration.ofSeconds(5));
+        assertThat(dialer.tick()).isEqualTo(Duration.ofSeconds(25));
+        assertThat(out.drain()).isEmpty();
+
+        clock.advance(Duration.ofSeconds(25));
+        dialer.tick();
+
+        assertThat(out.drain()).containsExactly("ping SYN 0 1");
+    }
+
+    @Test
     void ignoresPingResponseWithWrongId() {
         clock.advance(Duration.ofSeconds(30));
         dialer.tick();

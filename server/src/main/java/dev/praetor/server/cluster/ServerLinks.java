@@ -5,6 +5,7 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.SnapshotExchange;
+import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,11 @@ public record ServerLinks(
         /** Returns the server with the given node ID, or {@code null} if it is unknown. */
         @Nullable
         ServerAddress server(String nodeId);
+
+        /** Returns whether a known server has this address. */
+        default boolean hasServerAt(InetAddress address) {
+            return false;
+        }
     }
 
     /** Opens snapshot connections. */

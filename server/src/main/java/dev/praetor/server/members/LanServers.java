@@ -9,6 +9,7 @@ import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,6 +75,12 @@ public final class LanServers implements ServerLinks.Directory, PoolListener {
     public @Nullable ServerAddress server(String nodeId) {
         ServerMember server = byId.get(nodeId);
         return server == null ? null : server.rpcAddress();
+    }
+
+    @Override
+    public boolean hasServerAt(InetAddress address) {
+        return byId.values().stream()
+                .anyMatch(server -> address.equals(server.rpcAddress().address().getAddress()));
     }
 
     /** Returns the servers that are alive or have failed. */

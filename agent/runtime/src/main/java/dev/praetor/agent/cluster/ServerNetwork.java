@@ -115,7 +115,10 @@ public final class ServerNetwork implements AutoCloseable {
      * @throws IOException if the address cannot be bound
      */
     public void open(CallHandler handler, SnapshotRpcHandler snapshots, ChannelTakeover grpc) throws IOException {
-        PortServices services = new PortServices(handler).snapshots(snapshots).takeover(PortProtocol.GRPC, grpc);
+        PortServices services = new PortServices(handler)
+                .snapshots(snapshots)
+                .takeover(PortProtocol.GRPC, grpc)
+                .servers(links.servers()::hasServerAt);
         NetworkTransport transport = raft;
         if (transport != null) {
             services.takeover(PortProtocol.RAFT, raftPort.apply((channel, _) -> transport.accept(channel)));

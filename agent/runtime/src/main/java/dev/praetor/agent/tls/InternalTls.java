@@ -11,6 +11,7 @@ import dev.praetor.base.tls.TrustAll;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.TransportSecurity.Start;
+import dev.praetor.server.join.NodeClaim;
 import io.netty.channel.Channel;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -234,6 +235,12 @@ public final class InternalTls implements TransportSecurity {
     @Override
     public @Nullable String admit(Channel channel, SSLSession session) {
         return null;
+    }
+
+    @Override
+    public @Nullable String enrolledNode(SSLSession session) {
+        NodeClaim claim = NodeConnections.claim(session);
+        return claim == null ? null : claim.name();
     }
 
     @Override

@@ -59,6 +59,11 @@ public final class LiveTransport implements TransportSecurity {
     }
 
     @Override
+    public @Nullable String enrolledNode(SSLSession session) {
+        return current.get().enrolledNode(session);
+    }
+
+    @Override
     public String reason(SSLException failure) {
         return current.get().reason(failure);
     }

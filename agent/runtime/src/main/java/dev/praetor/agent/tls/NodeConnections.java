@@ -54,7 +54,7 @@ public final class NodeConnections {
         });
     }
 
-    private static @Nullable NodeClaim claim(SSLSession session) {
+    static @Nullable NodeClaim claim(SSLSession session) {
         try {
             Collection<List<?>> names =
                     ((X509Certificate) session.getPeerCertificates()[0]).getSubjectAlternativeNames();

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param instance the current state, or the last state if the instance was removed
  * @param renamedFrom the previous state if it had another service name, which other tokens may be able to read
  */
-record Change(CheckServiceNode instance, boolean removed, @Nullable CheckServiceNode renamedFrom) {
+record Change(
+        CheckServiceNode instance,
+        boolean removed,
+        @Nullable CheckServiceNode renamedFrom) {
 
     Change(CheckServiceNode instance, boolean removed) {
         this(instance, removed, null);

@@ -215,7 +215,8 @@ final class Feed implements QuerySubscriber<InstanceSet> {
             subscribers().forEach(first::begin);
             return;
         }
-        Update update = new Update(result.value().index(), before.response().value().value(), current);
+        Update update =
+                new Update(result.value().index(), before.response().value().value(), current);
         if (update.isEmpty()) {
             latest = new Latest(result, before.step());
             return;

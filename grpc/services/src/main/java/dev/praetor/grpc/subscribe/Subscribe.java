@@ -100,7 +100,9 @@ public final class Subscribe implements Method {
 
     private void open(SubscribeRequest request, HeldPermissions held, Responder responder) {
         Subscriber subscriber = new Subscriber(
-                responder, request.index() != 0, Visibility.of(held.permissions().authorizer()));
+                responder,
+                request.index() != 0,
+                Visibility.of(held.permissions().authorizer()));
         Feed feed = join(request, subscriber);
         if (feed == null) {
             held.close();
@@ -140,7 +142,8 @@ public final class Subscribe implements Method {
                         Scope.ofPeer(request.peerName()), request.key(), request.topic() == Topics.CONNECT_HEALTH),
                 request.peerName().isEmpty() ? request.key() : "");
         long bytes = Feed.EMPTY_BYTES
-                + (long) NAME_BYTES * (request.key().length() + request.peerName().length());
+                + (long) NAME_BYTES
+                        * (request.key().length() + request.peerName().length());
         while (true) {
             Feed feed = feeds.computeIfAbsent(query, _ -> newFeed(query, bytes));
             if (feed == null || feed.add(subscriber)) {

@@ -1,8 +1,8 @@
 package dev.praetor.grpc.subscribe;
 
-import dev.praetor.model.wire.Unsigned;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.InstanceSet;
+import dev.praetor.model.wire.Unsigned;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -158,7 +158,10 @@ final class StreamMemoryTest {
         long countedBefore = counted();
         LiveHeap each = LiveHeap.growthPerItem(STREAMS, () -> open(STREAMS, service, token));
         long countedEach = (counted() - countedBefore) / STREAMS;
-        assertThat(countedEach).as("%s", each).isGreaterThanOrEqualTo(each.bytes()).isLessThan(limit);
+        assertThat(countedEach)
+                .as("%s", each)
+                .isGreaterThanOrEqualTo(each.bytes())
+                .isLessThan(limit);
     }
 
     @Test

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Test;
 final class UpdateTest {
 
     private static Visibility reading(String nodePrefix, String servicePrefix) throws RulesException {
-        String rules = "node_prefix \"%s\" { policy = \"read\" } service_prefix \"%s\" { policy = \"read\" }";
-        return Visibility.of(Authorizer.of(List.of(RuleSet.parse(rules.formatted(nodePrefix, servicePrefix))), false));
+        String rules = "node_prefix \"%s\" { policy = \"read\" } service_prefix \"%s\" { policy = \"read\" }"
+                .formatted(nodePrefix, servicePrefix);
+        return Visibility.of(Authorizer.of(List.of(RuleSet.parse(rules)), false));
     }
 
     private static CheckServiceNode instance(String node, String id, String service, int port) {

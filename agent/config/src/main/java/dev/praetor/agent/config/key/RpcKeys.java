@@ -25,7 +25,8 @@ public final class RpcKeys {
             .doc("Time for a connection to the server port to select its protocol. 0 means no limit.");
     public static final Key<Integer> MAX_CONNS_PER_CLIENT = RELOADABLE
             .integer("limits.rpc_max_conns_per_client", 100, "RPCMaxConnsPerClient")
-            .doc("Connections to the server port per address. 0 means no limit.");
+            .doc("Connections to the server port per address, or per node for agents that joined with a join token."
+                    + " 0 means no limit.");
     public static final Key<String> REQUEST_LIMITS_MODE = RELOADABLE
             .text("limits.request_limits.mode", "disabled")
             .scope(Scope.AGREE)
