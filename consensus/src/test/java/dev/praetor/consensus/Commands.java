@@ -44,6 +44,9 @@ import dev.praetor.model.connect.CARequest;
 import dev.praetor.model.coordinate.CoordinateBatch;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateRequest;
+import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
+import dev.praetor.model.heartbeat.HeartbeatAgentsUpdate;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.EraseRequestCodec;
 import dev.praetor.model.join.CaRotationCodec;
@@ -90,6 +93,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.command.Stamp;
 import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.connect.CaStateModule;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.history.HistoryStateModule;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.kv.KeyTtlCommands;
@@ -252,6 +256,13 @@ public final class Commands {
                                 new WriteRequest(""))),
                 new Command(MigrationStateModule.MIGRATION, MigrationUpdate.commit(MigrationRecord.INITIAL)),
                 new Command(ReplayStateModule.REPLAY, ReplayRequest.start(9, new ReplayPosition(5, 121))),
+                new Command(
+                        HeartbeatStateModule.UPDATE,
+                        new HeartbeatAgentsUpdate(List.of(new HeartbeatAgent(
+                                new AgentDetails("n1", "id", "10.0.0.1", "b", "p", "e", Duration.ofHours(1)),
+                                HeartbeatAgent.ALIVE,
+                                7,
+                                9)))),
                 new Command(BackupStateModule.SHARE_BACKUP_SCHEDULE, new SharedSchedule("s1", "{}")),
                 new Command(
                         SettingsStateModule.UPDATE_SETTINGS,

@@ -2,30 +2,16 @@ package dev.praetor.gossip;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.Coord;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One member's view of a LAN or WAN gossip pool. Thread-safe. Only {@link #close} blocks. */
-public interface Pool extends AutoCloseable {
-
-    /** Returns the local member. */
-    Member self();
-
-    /** Returns all known members, including failed and left members that have not been reaped. */
-    List<Member> members();
+public interface Pool extends Membership, AutoCloseable {
 
     /** Returns the members that were alive when this member last ran, as addresses for {@link #join}. */
     default List<String> previousMembers() {
         return List.of();
-    }
-
-    /** Returns the members that have a name, ignoring case, in the order of {@link #members}. */
-    default List<Member> membersNamed(String name) {
-        return members().stream()
-                .filter(member -> member.name().equalsIgnoreCase(name))
-                .toList();
     }
 
     /** Returns the number of alive or leaving members, including the local member. */
@@ -52,20 +38,6 @@ public interface Pool extends AutoCloseable {
      * keeps receiving gossip, and rejoins when it becomes visible again. Has no effect after {@link #leave}.
      */
     void setVisible(boolean visible);
-
-    /**
-     * Marks a failed member as left.
-     *
-     * @param prune whether to remove it from the member list entirely
-     * @return whether the member exists
-     */
-    Reply<Boolean> forceLeave(String name, boolean prune);
-
-    /**
-     * Returns the time until a failed member is reaped, and so removed from the catalog. Returns zero for any other
-     * member.
-     */
-    Reply<Duration> timeUntilReaped(String name);
 
     /**
      * Broadcasts a user event to all members, including this one.

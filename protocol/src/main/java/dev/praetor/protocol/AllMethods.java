@@ -29,6 +29,7 @@ public final class AllMethods {
                     FederationMethods.class,
                     GatewayMethods.class,
                     HealthMethods.class,
+                    HeartbeatMethods.class,
                     HistoryMethods.class,
                     IntentionMethods.class,
                     InternalMethods.class,

@@ -7,8 +7,13 @@ import dev.praetor.model.history.WriteOrigin;
  *
  * @param source the source address, for rate limits; empty if the request came from this process
  * @param client the origin that history attributes a write to
+ * @param certifiedNode the enrolled node whose certificate the connection to this server has presented; empty if none
  */
-public record Caller(String source, WriteOrigin client) {
+public record Caller(String source, WriteOrigin client, String certifiedNode) {
+
+    public Caller(String source, WriteOrigin client) {
+        this(source, client, "");
+    }
 
     public Caller(String source) {
         this(source, new WriteOrigin(source, ""));

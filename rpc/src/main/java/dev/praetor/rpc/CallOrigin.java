@@ -13,18 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param insecure whether the connection uses TLS without a client certificate (first byte 7). Such connections may
  *     call only auto-encrypt and auto-config, which are not served on other connections
  * @param client the origin of a write, as the sender reports it
+ * @param certifiedNode the enrolled node whose verified certificate the connection has presented; empty if none
  */
-public record CallOrigin(InetSocketAddress address, boolean insecure, WriteOrigin client) {
+public record CallOrigin(InetSocketAddress address, boolean insecure, WriteOrigin client, String certifiedNode) {
 
     public CallOrigin(InetSocketAddress address, boolean insecure) {
-        this(address, insecure, WriteOrigin.UNKNOWN);
+        this(address, insecure, WriteOrigin.UNKNOWN, "");
     }
 
     /** Returns this origin with the client from a request header. */
     public CallOrigin forClient(@Nullable String clientAddress, @Nullable String node) {
         return clientAddress == null && node == null
                 ? this
-                : new CallOrigin(address, insecure, WriteOrigin.reported(clientAddress, node));
+                : new CallOrigin(address, insecure, WriteOrigin.reported(clientAddress, node), certifiedNode);
     }
 
     /** Returns whether a method is served on insecure connections, and on no others. */

@@ -25,6 +25,7 @@ record MembershipModule(CleanupModule cleanup) implements ServerModule {
                         context.datacenter(),
                         settings.nodeId(),
                         context.consensus(),
+                        context.members(),
                         context.pools().lan(),
                         tools.serverRule(),
                         context.agentlessReserved(),
@@ -34,7 +35,7 @@ record MembershipModule(CleanupModule cleanup) implements ServerModule {
                         tools.timers(),
                         executor,
                         settings.timings().reconcile()));
-        context.pools().lanEvents().add(reconciler);
+        context.members().events().add(reconciler);
         registry.onStart(() -> bootstrap(settings, tools, context.consensus()));
     }
 

@@ -32,6 +32,7 @@ import dev.praetor.server.endpoint.removal.RemovalModule;
 import dev.praetor.server.endpoint.session.SessionModule;
 import dev.praetor.server.endpoint.status.StatusModule;
 import dev.praetor.server.endpoint.txn.TxnModule;
+import dev.praetor.server.heartbeat.HeartbeatModule;
 import dev.praetor.server.leader.StaleRestore;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
@@ -50,6 +51,7 @@ final class ServerModules {
     final BackupModule backups = new BackupModule();
     final AgentlessModule agentless = new AgentlessModule();
     final SessionModule sessions;
+    final HeartbeatModule heartbeats;
     final HistoryModule history;
     final ProbeModule probes;
     final PeeringModule peering;
@@ -59,6 +61,7 @@ final class ServerModules {
 
     ServerModules(ServerSettings settings, ServerTools tools, ServerExtensions extensions) {
         sessions = new SessionModule(tools.clock(), tools.timers());
+        heartbeats = new HeartbeatModule(settings.datacenter(), tools);
         history = new HistoryModule(settings, tools);
         probes = new ProbeModule(agentless, tools.clock(), tools.timers());
         peering = new PeeringModule(extensions.peeringEnabled(), extensions.peerStreams());
@@ -75,6 +78,7 @@ final class ServerModules {
                 new KvModule(sessions.lockDelays()),
                 sessions,
                 operator,
+                heartbeats,
                 cleanup,
                 new MembershipModule(cleanup),
                 (registry, context) -> context.replication().forEachLeaderTask(registry::leaderTask),

@@ -31,6 +31,7 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.endpoint.peering.PeeringModule;
 import dev.praetor.server.events.PoolBroadcast;
+import dev.praetor.server.heartbeat.HeartbeatModule;
 import dev.praetor.server.journal.JournalService;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTasks;
@@ -155,6 +156,7 @@ public final class ServerNode implements AutoCloseable {
                 routing.datacenters.calls(),
                 routing.replication,
                 writes.features(),
+                builtIn.heartbeats.members(),
                 new PoolBroadcast(tools.pools().lan()),
                 new NodeNames(consensus, tools.pools().lan(), settings),
                 new MeshCa(caTools, routing.router),
@@ -332,6 +334,10 @@ public final class ServerNode implements AutoCloseable {
 
     public PeeringModule peering() {
         return builtIn.peering;
+    }
+
+    public HeartbeatModule heartbeats() {
+        return builtIn.heartbeats;
     }
 
     public CleanupModule cleanup() {

@@ -2,6 +2,7 @@ package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.limit.RateLimit;
@@ -29,6 +30,8 @@ import dev.praetor.rpc.client.SnapshotDialer;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.remote.AclCalls;
 import dev.praetor.server.auth.remote.RemoteTokenResolver;
+import dev.praetor.server.heartbeat.client.HeartbeatSender;
+import dev.praetor.server.members.ServerChoice;
 import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.members.ServerSelector;
 import dev.praetor.server.route.CallTimes;
@@ -72,8 +75,11 @@ record ClientCore(
         Random random = new Random();
         Timers timers = time.timers();
         Sample failures = agent.metrics.counter("client.rpc.failed");
-        ServerSelector servers =
-                new ServerSelector(gossip.servers(), server -> !security.usesTls(server), random, failures::increment);
+        HeartbeatPool heartbeats = gossip.heartbeats();
+        ServerChoice servers = heartbeats == null
+                ? new ServerSelector(gossip.servers(), server -> !security.usesTls(server), random, failures::increment)
+                : heartbeats.start(new HeartbeatSender.Transport(
+                        connectionPool, agent.tokens::ofAgent, time.clock(), timers, random, failures::increment));
         CallTimes times = new CallTimes(
                 () -> agent.current().get(RpcKeys.CLIENT_TIMEOUT),
                 config.get(RpcKeys.HOLD_TIMEOUT),

@@ -5,9 +5,11 @@ import dev.praetor.agent.config.CleanupConfig;
 import dev.praetor.agent.config.ClusterValues;
 import dev.praetor.agent.config.ComparedSettings;
 import dev.praetor.agent.config.ConfigException;
+import dev.praetor.agent.config.HeartbeatConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.SnapshotAgentConfig;
 import dev.praetor.agent.config.key.AgentlessKeys;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.base.file.DurableFile;
@@ -105,6 +107,8 @@ record ClusterSettingsModule(
         RuntimeConfig config = inherited.config();
         agent.inherit(config);
         node.agentless().configure(AgentlessConfig.of(config), config.settings().has(AgentlessKeys.AGENT_API));
+        node.heartbeats().configure(HeartbeatConfig.timings(config.settings()));
+        node.heartbeats().members().setReconnectTimeout(agent.config.get(GossipKeys.RECONNECT_TIMEOUT));
         node.cleanup().configure(CleanupConfig.of(config.settings()));
         node.backups().configure(backups, values.getOrDefault(ServerKeys.SNAPSHOT_AGENT.name(), ""));
     }

@@ -4,6 +4,7 @@ import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.cluster.ServerArrivals;
+import dev.praetor.agent.config.HeartbeatConfig;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitionException;
@@ -82,7 +83,9 @@ final class LocalModule {
                 agent.clock,
                 agent.blocking,
                 new SecureRandom(),
-                () -> agent.pools().lan().members().size());
+                () -> Math.max(
+                        agent.pools().lan().members().size(),
+                        agent.pools().lan().aliveMembers()));
     }
 
     private static DefinitionStore openStore(AgentContext agent) {
@@ -106,7 +109,7 @@ final class LocalModule {
     private static void installCoordinates(AgentContext agent, Api api) {
         boolean enabled = !agent.config.settings().get(GossipKeys.DISABLE_COORDINATES);
         CoordinateEndpoints.register(agent.routes, api, enabled);
-        if (enabled) {
+        if (HeartbeatConfig.hasCoordinate(agent.config.settings())) {
             CoordinateSender sender = new CoordinateSender(
                     agent.node(),
                     () -> agent.pools().lan().coordinate(),

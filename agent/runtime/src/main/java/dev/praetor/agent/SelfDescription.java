@@ -1,11 +1,11 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.config.DebugConfig;
+import dev.praetor.agent.config.HeartbeatConfig;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.config.key.AclKeys;
-import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.http.handler.agent.AgentDescription;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
 import dev.praetor.agent.http.handler.agent.ClusterApi;
@@ -83,9 +83,9 @@ final class SelfDescription implements AgentDescription {
 
     @Override
     public @Nullable Coord coordinate() {
-        return agent.config.settings().get(GossipKeys.DISABLE_COORDINATES)
-                ? null
-                : agent.pools().lan().coordinate();
+        return HeartbeatConfig.hasCoordinate(agent.config.settings())
+                ? agent.pools().lan().coordinate()
+                : null;
     }
 
     /** Encodes the configuration on the first request after it changes. This is too slow for an event loop. */

@@ -23,6 +23,7 @@ public enum HeapShare {
     ENVOY_RESOURCES(Kind.POOL, 3, "the Envoy resources of all proxies"),
     XDS_NAMES(Kind.POOL, 8, "xDS subscriptions"),
     FOLLOWED_SERVICES(Kind.POOL, 8, "the services that a client agent follows"),
+    ATTACHED_AGENTS(Kind.POOL, 8, "the agents without gossip that send their heartbeats to a server"),
     CHECK_OUTPUTS(Kind.POOL, 16, "check outputs that are not in the catalog"),
     RUNNING_PROBES(Kind.POOL, 16, "the decoded definitions of large checks while they run"),
 

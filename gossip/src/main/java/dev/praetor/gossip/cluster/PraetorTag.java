@@ -26,11 +26,21 @@ public final class PraetorTag {
 
     /** Returns the tags with the marker added. */
     public static Map<String, String> addTo(Map<String, String> tags) {
+        return addTo(tags, currentBuild());
+    }
+
+    /** Marks the tags of another agent, which runs the given build. */
+    public static Map<String, String> addTo(Map<String, String> tags, String build) {
         Map<String, String> marked = new TreeMap<>(tags);
         marked.put(TAG, VALUE);
-        Build build = Build.current();
-        marked.put(BUILD_TAG, build.version() + "+" + build.commit());
+        marked.put(BUILD_TAG, build);
         return marked;
+    }
+
+    /** Returns this process's version and commit. */
+    public static String currentBuild() {
+        Build build = Build.current();
+        return build.version() + "+" + build.commit();
     }
 
     /** Returns the tags as shown to clients. */

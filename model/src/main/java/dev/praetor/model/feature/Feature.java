@@ -65,6 +65,9 @@ public record Feature(String name) {
     /** The config entry fields that Consul added after 1.21.4, and HTTP/2 listeners of API gateways. */
     public static final Feature PROXY_OPTIONS = new Feature("proxy-options");
 
+    /** Client agents that send heartbeats instead of gossiping. */
+    public static final Feature HEARTBEATS = new Feature("heartbeats");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }

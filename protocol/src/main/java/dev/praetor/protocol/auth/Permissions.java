@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param nonBlocking whether these permissions replaced others during a blocking query, which then returns immediately
  * @param token the stored token that grants these permissions; {@code null} if there is none
  * @param client the origin of a write, for its history
+ * @param certifiedNode the node whose certificate came with a write, if this server received it; otherwise empty
  */
 public record Permissions(
         Authorizer authorizer,
         String accessorId,
         boolean nonBlocking,
         @Nullable TokenSummary token,
-        WriteOrigin client) {
+        WriteOrigin client,
+        String certifiedNode) {
 
     /** The permissions of every request when ACLs are disabled. */
     public static final Permissions UNLIMITED = new Permissions(Authorizer.everything(), "");
@@ -39,17 +41,17 @@ public record Permissions(
     }
 
     public Permissions(Authorizer authorizer, String accessorId, boolean nonBlocking, @Nullable TokenSummary token) {
-        this(authorizer, accessorId, nonBlocking, token, WriteOrigin.UNKNOWN);
+        this(authorizer, accessorId, nonBlocking, token, WriteOrigin.UNKNOWN, "");
     }
 
     /** Returns a copy for a write from the given origin. */
-    public Permissions from(WriteOrigin origin) {
-        return new Permissions(authorizer, accessorId, nonBlocking, token, origin);
+    public Permissions from(WriteOrigin origin, String certified) {
+        return new Permissions(authorizer, accessorId, nonBlocking, token, origin, certified);
     }
 
     /** Returns a copy that makes a blocking query return immediately. */
     public Permissions asNonBlocking() {
-        return new Permissions(authorizer, accessorId, true, token, client);
+        return new Permissions(authorizer, accessorId, true, token, client, certifiedNode);
     }
 
     /** Whether the request carried a token. Only then does the response report ACL filtering (http-api.md 1.3). */

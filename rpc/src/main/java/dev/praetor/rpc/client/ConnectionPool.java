@@ -90,6 +90,15 @@ public final class ConnectionPool implements CallClient {
         peers.remove(new PeerKey(server, loop), peer);
     }
 
+    @Override
+    public void disconnect(ServerAddress server) {
+        peers.forEach((key, peer) -> {
+            if (key.server().equals(server)) {
+                peer.run(peer::drain);
+            }
+        });
+    }
+
     /** Returns the number of servers with a connection or with calls waiting for one, counted once per event loop. */
     public int size() {
         return peers.size();

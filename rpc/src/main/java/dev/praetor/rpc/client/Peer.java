@@ -177,6 +177,13 @@ final class Peer implements DialListener {
         }
     }
 
+    /** Makes the next call open a new connection. */
+    void drain() {
+        if (current != null) {
+            current.drain();
+        }
+    }
+
     /** Stops using a connection for new calls. */
     void retire(PooledConnection connection) {
         if (current == connection) {

@@ -1,6 +1,7 @@
 package dev.praetor.rpc.port;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.rpc.CallHandler;
 import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.ChannelTakeover;
@@ -58,9 +59,12 @@ final class Dispatch {
     }
 
     /** Appends a protocol's handlers to the pipeline. Returns false if the connection must be closed. */
-    boolean accept(Channel channel, PortProtocol protocol, @Nullable SSLSession session) {
-        CallOrigin origin =
-                new CallOrigin((InetSocketAddress) channel.remoteAddress(), protocol == PortProtocol.INSECURE);
+    boolean accept(Channel channel, PortProtocol protocol, @Nullable SSLSession session, String certifiedNode) {
+        CallOrigin origin = new CallOrigin(
+                (InetSocketAddress) channel.remoteAddress(),
+                protocol == PortProtocol.INSECURE,
+                WriteOrigin.UNKNOWN,
+                certifiedNode);
         String revoked = session == null ? null : security.admit(channel, session);
         if (revoked != null) {
             LOG.atWarn().addKeyValue("conn", origin.from()).log(revoked);

@@ -60,6 +60,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     private Layer layer = Layer.PLAIN;
     private @Nullable SslHandler tls;
     private @Nullable Future<?> deadline;
+    private String certifiedNode = "";
     private boolean settled;
 
     FirstByte(
@@ -233,6 +234,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         // Unless a certificate is required, the handshake accepts any, and a client could claim to be many nodes.
         SSLEngine engine = handler.engine();
         String node = engine.getNeedClientAuth() ? security.enrolledNode(engine.getSession()) : null;
+        certifiedNode = node == null ? "" : node;
         String rejection = node == null ? null : slot.moveTo(node);
         if (rejection != null) {
             reject(context, rejection);
@@ -273,7 +275,8 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         boolean accepted = dispatch.accept(
                 context.channel(),
                 protocol,
-                handler == null ? null : handler.engine().getSession());
+                handler == null ? null : handler.engine().getSession(),
+                certifiedNode);
         if (!accepted) {
             rest.release();
             context.close();

@@ -2,6 +2,7 @@ package dev.praetor.server.admission;
 
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.heartbeat.HeartbeatAgentsUpdate;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.peering.PeeringWrite;
 import dev.praetor.model.session.SessionRequest;
@@ -63,6 +64,7 @@ final class QuotaExemptions {
             case PeeringWrite write -> write.op().equals(PeeringWrite.MARK_DELETED);
             // The leader registers gossip members and their health.
             case RegisterRequest _ -> byLeader;
+            case HeartbeatAgentsUpdate update -> !update.addsRows();
             default -> TYPES.contains(command.type());
         };
     }

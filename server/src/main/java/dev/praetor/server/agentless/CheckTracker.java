@@ -20,6 +20,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.Author;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.clock.RunningTime;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;

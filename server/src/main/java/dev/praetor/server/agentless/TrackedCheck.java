@@ -11,6 +11,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.catalog.ServicePolicy;
+import dev.praetor.server.clock.RunningTime;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.agentless.StoredDefinition;

@@ -17,9 +17,9 @@ public final class CleanupModule implements ServerModule {
         task = registry.leaderTask(
                 "node_cleanup",
                 executor -> new NodeCleanup(
-                        context.consensus(), context.pools().lan(), context.clock(), context.timers(), executor));
-        context.pools().lanEvents().add(task);
-        context.pools().lanEvents().add(new ReturningClients(task, context.consensus(), context.events()));
+                        context.consensus(), context.members(), context.clock(), context.timers(), executor));
+        context.members().events().add(task);
+        context.members().events().add(new ReturningClients(task, context.consensus(), context.events()));
     }
 
     /** Sets the values that apply while this server is the leader. */

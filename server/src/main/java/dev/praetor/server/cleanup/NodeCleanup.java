@@ -6,7 +6,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.Membership;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.protocol.settings.CleanupSettings;
@@ -29,7 +29,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final Consensus consensus;
-    private final Pool lan;
+    private final Membership members;
     private final Clock clock;
     private final Executor executor;
     private final TaskSchedule schedule;
@@ -41,9 +41,9 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     private ForgottenClients forgotten = new ForgottenClients();
     private boolean scheduled;
 
-    NodeCleanup(Consensus consensus, Pool lan, Clock clock, Timers timers, Executor executor) {
+    NodeCleanup(Consensus consensus, Membership members, Clock clock, Timers timers, Executor executor) {
         this.consensus = consensus;
-        this.lan = lan;
+        this.members = members;
         this.clock = clock;
         this.executor = executor;
         this.schedule = new TaskSchedule(timers, executor);
@@ -75,7 +75,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
         leading = true;
         long now = clock.nanoTime();
         failed = new FailedClients(now);
-        for (Member member : lan.members()) {
+        for (Member member : members.members()) {
             if (isFailedClient(member)) {
                 failed.add(member.name(), now);
             }
@@ -91,7 +91,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
 
     private void findForgotten() {
         long now = clock.nanoTime();
-        forgotten.scan(consensus.snapshot(), lan.members(), now).forEach(name -> failed.add(name, now));
+        forgotten.scan(consensus.snapshot(), members.members(), now).forEach(name -> failed.add(name, now));
         scheduleIfNeeded();
     }
 
@@ -142,7 +142,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
         scheduled = false;
         forgotten.removeDeregistered(consensus.snapshot()).forEach(failed::remove);
         int clients = forgotten.size()
-                + (int) lan.members().stream()
+                + (int) members.members().stream()
                         .filter(member -> isClient(member) && member.status() != MemberStatus.LEFT)
                         .count();
         List<String> overdue = failed.evaluate(settings, clients, clock.nanoTime());
@@ -153,10 +153,10 @@ final class NodeCleanup implements LeaderTask, PoolListener {
         }
         for (String name : overdue) {
             // The event for the agent's return may still be queued behind this step.
-            if (lan.membersNamed(name).stream().anyMatch(NodeCleanup::isFailedClient)) {
+            if (members.membersNamed(name).stream().anyMatch(NodeCleanup::isFailedClient)) {
                 LOG.atInfo().addKeyValue("member", name).log("removing failed client agent");
                 // A member that is still in the pool is retried in the next step.
-                lan.forceLeave(name, true).whenDone(_ -> {});
+                members.forceLeave(name, true).whenDone(_ -> {});
             }
         }
         scheduleIfNeeded();

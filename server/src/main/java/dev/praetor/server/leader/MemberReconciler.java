@@ -8,6 +8,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.Membership;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
@@ -59,7 +60,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
 
     private final String datacenter;
     private final Consensus consensus;
-    private final Pool lan;
+    private final Membership members;
     private final RaftPeers peers;
     private final BooleanSupplier agentlessReserved;
     private final Predicate<String> keptByCleanup;
@@ -87,6 +88,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
 
     /**
      * @param self this server's node ID
+     * @param members all agents, including those without gossip
      * @param rule decides which servers may be Raft peers
      * @param executor the leader's executor, which runs one task at a time
      * @param interval the time between full reconciliations
@@ -95,6 +97,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             String datacenter,
             String self,
             Consensus consensus,
+            Membership members,
             Pool lan,
             ServerRule rule,
             BooleanSupplier agentlessReserved,
@@ -106,7 +109,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             Duration interval) {
         this.datacenter = datacenter;
         this.consensus = consensus;
-        this.lan = lan;
+        this.members = members;
         this.peers = new RaftPeers(self, consensus, lan, rule);
         this.agentlessReserved = agentlessReserved;
         this.keptByCleanup = keptByCleanup;
@@ -136,7 +139,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     public void restored(long sameTerm) {
         scheduleReconcile(interval);
         StateSnapshot state = consensus.snapshot();
-        for (Member member : lan.members()) {
+        for (Member member : members.members()) {
             if (member.status() == MemberStatus.ALIVE && isNameTaken(member, state)) {
                 reconcileMember(member.name());
             }
@@ -212,7 +215,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private void reconcileAll() {
         long started = clock.nanoTime();
         Set<String> names = new HashSet<>();
-        for (Member member : lan.members()) {
+        for (Member member : members.members()) {
             names.add(Names.lower(member.name()));
             reconcileMember(member.name());
         }
@@ -223,10 +226,10 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         observer.recordDuration(Work.RECONCILE, clock.nanoTime() - started);
     }
 
-    private void reconcileNonMembers(Set<String> members) {
+    private void reconcileNonMembers(Set<String> names) {
         for (HealthCheck check :
                 new ListChecksInState("any", Map.of()).run(consensus.snapshot()).value()) {
-            if (check.checkId().equals(HealthCheck.SERF_HEALTH) && !members.contains(Names.lower(check.node()))) {
+            if (check.checkId().equals(HealthCheck.SERF_HEALTH) && !names.contains(Names.lower(check.node()))) {
                 reconcileMember(check.node());
             }
         }
@@ -295,7 +298,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             done.accept(true);
             return;
         }
-        String conflict = MemberIdentity.idConflict(consensus.snapshot(), lan, name, member.tag("id"));
+        String conflict = MemberIdentity.idConflict(consensus.snapshot(), members, name, member.tag("id"));
         if (conflict != null) {
             // This member has another live member's node ID, as after cloning a machine. Ignore it, so that it neither
             // renames the original's node nor removes its Raft peer by leaving.
@@ -315,7 +318,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     }
 
     private @Nullable Member find(String name) {
-        for (Member member : lan.membersNamed(name)) {
+        for (Member member : members.membersNamed(name)) {
             if (Names.same(member.name(), name)) {
                 return member;
             }
@@ -326,7 +329,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private void handleAlive(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
         StateSnapshot state = consensus.snapshot();
         if (MemberIdentity.isRevoked(state, member)
-                && !Names.same(member.name(), lan.self().name())) {
+                && !Names.same(member.name(), members.self().name())) {
             LOG.atWarn()
                     .addKeyValue("member", member.name())
                     .log("ignoring a revoked member; stop it or join it again");
@@ -391,7 +394,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         return holder != null
                 && !holder.id().isEmpty()
                 && !holder.id().equals(member.tag("id"))
-                && lan.members().stream()
+                && members.members().stream()
                         .noneMatch(other -> other.status() == MemberStatus.ALIVE
                                 && other.tag("id").equals(holder.id()));
     }
@@ -462,7 +465,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     }
 
     private void handleLeft(String name, String id, boolean server, String reason, Consumer<Boolean> done) {
-        if (Names.same(name, lan.self().name())) {
+        if (Names.same(name, members.self().name())) {
             LOG.atWarn()
                     .addKeyValue("name", name)
                     .addKeyValue("partition", "default")

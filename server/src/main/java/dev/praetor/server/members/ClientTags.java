@@ -15,6 +15,8 @@ import java.util.TreeMap;
  */
 public record ClientTags(String datacenter, String id, Duration reconnectTimeout) {
 
+    static final String BUILD = Version.RELEASE + ":" + Version.REVISION;
+
     /** Returns the tags for the LAN pool. */
     public Map<String, String> lan() {
         Map<String, String> tags = new TreeMap<>();
@@ -25,7 +27,7 @@ public record ClientTags(String datacenter, String id, Duration reconnectTimeout
         tags.put("vsn", Integer.toString(Version.PROTOCOL));
         tags.put("vsn_min", Integer.toString(Version.PROTOCOL_MINIMUM));
         tags.put("vsn_max", Integer.toString(Version.PROTOCOL_MAXIMUM));
-        tags.put("build", Version.RELEASE + ":" + Version.REVISION);
+        tags.put("build", BUILD);
         if (!reconnectTimeout.isZero()) {
             tags.put("rc_tm", GoDuration.format(reconnectTimeout));
         }

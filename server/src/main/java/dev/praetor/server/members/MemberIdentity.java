@@ -3,7 +3,7 @@ package dev.praetor.server.members;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
-import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.Membership;
 import dev.praetor.gossip.cluster.EnrollmentTag;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.join.EnrolledNode;
@@ -22,12 +22,12 @@ public final class MemberIdentity {
      * Returns why a name cannot use a node ID, or null if it can. Registering a known ID under a new name renames the
      * node, which deletes its services. That is wrong while the old name's agent is alive, as after a machine is cloned.
      */
-    public static @Nullable String idConflict(StateReader state, Pool lan, String name, String id) {
+    public static @Nullable String idConflict(StateReader state, Membership members, String name, String id) {
         Node holder = id.isEmpty() ? null : CatalogReads.nodeById(state, id);
         if (holder == null || Names.same(holder.node(), name)) {
             return null;
         }
-        boolean alive = lan.membersNamed(holder.node()).stream()
+        boolean alive = members.membersNamed(holder.node()).stream()
                 .anyMatch(member -> member.status() == MemberStatus.ALIVE
                         && Names.same(member.name(), holder.node())
                         && member.tag("id").equalsIgnoreCase(id));

@@ -3,7 +3,6 @@ package dev.praetor.server.members;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.ServerClient;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * moves to the next. The order is random to spread clients across servers, and {@link #prefer} changes it periodically.
  * Thread-safe.
  */
-public final class ServerSelector implements ServerClient.Destination, ServerRebalancer.Servers {
+public final class ServerSelector implements ServerChoice {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.client");
     private static final Logger MANAGER = LoggerFactory.getLogger("agent.router.manager");

@@ -10,6 +10,7 @@ import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.feature.FeatureGate;
+import dev.praetor.server.members.AllMembers;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.settings.ServerSettings;
@@ -26,6 +27,7 @@ import java.util.function.UnaryOperator;
  * @param datacenters sends RPCs to other datacenters
  * @param replication the link to the primary datacenter
  * @param features reports which features the cluster supports; do not propose through it, which skips admission
+ * @param members all agents of this datacenter, with and without gossip
  * @param events broadcasts events in the LAN pool
  * @param nodeNames resolves a Raft peer's ID to its node name
  * @param meshCa the mesh CA, which initializes on first use
@@ -43,6 +45,7 @@ public record ServerContext(
         DatacenterCalls datacenters,
         Replication replication,
         FeatureGate features,
+        AllMembers members,
         EventBroadcast events,
         UnaryOperator<String> nodeNames,
         MeshCa meshCa,

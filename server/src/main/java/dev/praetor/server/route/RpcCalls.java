@@ -58,7 +58,10 @@ public final class RpcCalls implements CallHandler {
         InetAddress sender = origin.address().getAddress();
         Caller caller = new Caller(
                 sender.getHostAddress(),
-                method.routing().options() == null ? origins.verify(origin.client(), sender) : WriteOrigin.UNKNOWN);
+                method.routing().options() == null
+                        ? origins.verify(origin.client(), sender, origin.certifiedNode())
+                        : WriteOrigin.UNKNOWN,
+                origin.certifiedNode());
         return memory.run(
                         budget.spent(), method.routing().optionsOf(request), () -> router.call(method, request, caller))
                 .map(response -> response.writeIndex() != 0 && IndexEnvelope.isRequestedBy(request)

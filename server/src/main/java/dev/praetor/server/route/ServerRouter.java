@@ -56,10 +56,11 @@ public record ServerRouter(
         } catch (RpcException rejection) {
             return Reply.failed(rejection);
         }
-        ServiceMethod<Q, R> service =
-                method.routing().options() != null || caller.client().equals(WriteOrigin.UNKNOWN)
-                        ? registered.service()
-                        : (write, permissions) -> registered.service().call(write, permissions.from(caller.client()));
+        ServiceMethod<Q, R> service = method.routing().options() != null
+                        || caller.client().equals(WriteOrigin.UNKNOWN)
+                ? registered.service()
+                : (write, permissions) ->
+                        registered.service().call(write, permissions.from(caller.client(), caller.certifiedNode()));
         Supplier<Reply<RpcResponse<R>>> local = () -> {
             if (!phase.serves(method, request)) {
                 throw new TryAgainException(ErrorCode.NO_LEADER, PhaseGate.INACTIVE);

@@ -32,11 +32,18 @@ public final class WriteOrigins {
         return new WriteOrigins(lan::members, wan == null ? List::of : wan::members);
     }
 
-    /** Returns the origin to record. If gossip cannot identify the sender, its IP address stands for the node. */
-    public WriteOrigin verify(WriteOrigin reported, InetAddress sender) {
+    /**
+     * Returns the origin to record. If neither a certificate nor gossip identifies the sender, its IP address stands for
+     * the node.
+     *
+     * @param certifiedNode the node whose certificate the sender has presented; empty if none
+     */
+    public WriteOrigin verify(WriteOrigin reported, InetAddress sender, String certifiedNode) {
         return new WriteOrigin(
                 reported.address().isEmpty() ? sender.getHostAddress() : reported.address(),
-                node(reported.node(), sender));
+                !certifiedNode.isEmpty() && certifiedNode.equals(reported.node())
+                        ? certifiedNode
+                        : node(reported.node(), sender));
     }
 
     private String node(String reported, InetAddress sender) {

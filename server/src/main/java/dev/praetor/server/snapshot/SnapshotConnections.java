@@ -50,7 +50,7 @@ public final class SnapshotConnections implements SnapshotRpcHandler {
 
     private void restore(SnapshotExchange exchange, SnapshotRequest request) throws IOException {
         WriteOrigin origin =
-                origins.verify(request.origin(), exchange.origin().address().getAddress());
+                origins.verify(request.origin(), exchange.origin().address().getAddress(), "");
         switch (await(service.restore(request.from(origin), exchange.input()))) {
             case Outcome.Success<SnapshotService.Restored>(SnapshotService.Restored done) ->
                 SnapshotMessages.writeResponse(

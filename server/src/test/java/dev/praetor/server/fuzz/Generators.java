@@ -70,6 +70,9 @@ import dev.praetor.model.coordinate.CoordinateBatch;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateRequest;
+import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
+import dev.praetor.model.heartbeat.HeartbeatAgentsUpdate;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.intention.Intention;
@@ -331,6 +334,11 @@ final class Generators {
                 Map<String, String> values = Map.of(any("history.exclude_prefixes", "other"), any("[]", "[1]", "{"));
                 StoredSettings settings = new StoredSettings(values, List.of(new SettingsFile(id(), values)));
                 yield new Input(new SettingsUpdate(settings, any("", "{"), StoredSettings.NONE, ""), null);
+            }
+            case "UPDATE_HEARTBEAT_AGENTS" -> {
+                AgentDetails agent = new AgentDetails(name(), id(), "10.0.0.1", "", "", "", Duration.ZERO);
+                HeartbeatAgent row = new HeartbeatAgent(agent, random.nextInt(5), 0, random.nextInt(2));
+                yield new Input(new HeartbeatAgentsUpdate(List.of(row)), null);
             }
             case "ENABLE_VIRTUAL_IPS" -> new Input(new EnableVirtualIpsRequest(random.nextInt(4)), null);
             case "UPDATE_VIRTUAL_IP" ->

@@ -41,7 +41,7 @@ class WriteOriginsTest {
         "the sender is no member, 10.0.0.9, c1, 10.0.0.9"
     })
     void recordsOnlyANodeThatTheSenderMayName(String scenario, String sender, String reported, String recorded) {
-        assertThat(origins.verify(new WriteOrigin("::1", reported), InetAddress.ofLiteral(sender)))
+        assertThat(origins.verify(new WriteOrigin("::1", reported), InetAddress.ofLiteral(sender), ""))
                 .as(scenario)
                 .isEqualTo(new WriteOrigin("::1", recorded));
     }
@@ -49,8 +49,14 @@ class WriteOriginsTest {
     @Test
     void followsMembershipChanges() {
         InetAddress sender = InetAddress.ofLiteral("10.0.0.2");
-        assertThat(origins.verify(WriteOrigin.UNKNOWN, sender)).isEqualTo(new WriteOrigin("10.0.0.2", "c1"));
+        assertThat(origins.verify(WriteOrigin.UNKNOWN, sender, "")).isEqualTo(new WriteOrigin("10.0.0.2", "c1"));
         lan = List.of(member("replacement", "10.0.0.2", "node"));
-        assertThat(origins.verify(WriteOrigin.UNKNOWN, sender).node()).isEqualTo("replacement");
+        assertThat(origins.verify(WriteOrigin.UNKNOWN, sender, "").node()).isEqualTo("replacement");
+        assertThat(origins.verify(new WriteOrigin("", "behind-nat"), sender, "behind-nat")
+                        .node())
+                .isEqualTo("behind-nat");
+        assertThat(origins.verify(new WriteOrigin("", "other"), sender, "behind-nat")
+                        .node())
+                .isEqualTo("replacement");
     }
 }

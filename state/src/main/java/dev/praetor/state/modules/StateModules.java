@@ -6,6 +6,7 @@ import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.coordinate.CoordinateStateModule;
 import dev.praetor.state.federation.FederationStateModule;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.history.HistoryStateModule;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.kv.KeyStateModule;
@@ -37,6 +38,7 @@ public final class StateModules {
             ConfigEntryStateModule.MODULE,
             CoordinateStateModule.MODULE,
             FederationStateModule.MODULE,
+            HeartbeatStateModule.MODULE,
             HistoryStateModule.MODULE,
             JoinStateModule.MODULE,
             KeyStateModule.MODULE,

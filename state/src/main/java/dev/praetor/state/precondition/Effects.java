@@ -35,6 +35,7 @@ import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.connect.CaStateModule;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.lifecycle.ApplyRegister;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.modules.MessageType;
@@ -62,6 +63,7 @@ public final class Effects {
             CaStateModule.CONNECT_CA,
             CaStateModule.CONNECT_CA_LEAF,
             BackupStateModule.REPORT_BACKUPS,
+            HeartbeatStateModule.UPDATE,
             PeeringStateModule.SYNC,
             PeeringStateModule.TRUST_BUNDLE,
             VirtualIpStateModule.ENABLE_VIRTUAL_IPS,

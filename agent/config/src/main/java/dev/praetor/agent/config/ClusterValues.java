@@ -106,6 +106,7 @@ public final class ClusterValues {
     private static void validate(RuntimeConfig config) throws ConfigException {
         AgentlessConfig.validate(config, _ -> {});
         CleanupConfig.validate(config.settings());
+        HeartbeatConfig.validate(config.settings());
         MeshRules.checkVirtualIpRanges(config.settings());
         if (config.settings().get(EnrollmentKeys.CERT_TTL).compareTo(ClusterAuthority.MIN_CERT_TTL) < 0) {
             throw new ConfigException(

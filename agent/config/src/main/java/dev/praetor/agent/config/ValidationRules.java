@@ -75,6 +75,7 @@ final class ValidationRules {
         AuditConfig.of(settings, warnings::add);
         if (node.server()) {
             CleanupConfig.validate(settings);
+            HeartbeatConfig.validate(settings);
             checkLogStore();
             HistoryConfig.validate(settings);
             ClusterValues.checkSize(settings);

@@ -6,6 +6,7 @@ import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.task.ParallelTasks;
 import dev.praetor.base.time.Clock;
@@ -19,9 +20,11 @@ import dev.praetor.gossip.cluster.LoggedJoin;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.gossip.cluster.RaftClusters;
+import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.server.members.Advertisement;
 import dev.praetor.server.members.ClientLog;
 import dev.praetor.server.members.ClientTags;
+import dev.praetor.server.members.HeartbeatMembers;
 import dev.praetor.server.members.LanRule;
 import dev.praetor.server.members.LanServers;
 import dev.praetor.server.members.RecoveryWitness;
@@ -232,20 +235,14 @@ public final class GossipPools implements AutoCloseable {
             FatalErrorHandler fatal)
             throws IOException {
         String datacenter = config.node().datacenter();
-        ClientTags tags =
-                new ClientTags(datacenter, nodeId, config.settings().get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT));
-        Map<String, String> lanTags = PraetorTag.addTo(EnrollmentTag.addTo(tags.lan(), enrollmentId));
         PoolHub events = new PoolHub();
         events.add(new ClientLog());
-        Pool lan = PoolOptions.lan(config)
-                .open(lanTags, new LanRule(datacenter, config.node().name(), nodeId, () -> false), events, metrics);
+        Pool lan = config.get(GossipKeys.LAN_ENABLED)
+                ? openClientPool(config, nodeId, enrollmentId, events, metrics, timers)
+                : openHeartbeatPool(config, nodeId, enrollmentId, events, timers);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
         servers.refresh();
-        events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
-        RecoveryWitness witness = new RecoveryWitness(lan, lanTags);
-        events.add(witness);
-        witness.refresh();
         RetryJoin join = retryJoin(lanPlan(config), lan, () -> {}, timers, fatal);
         ServerRediscovery rediscovery = new ServerRediscovery(
                 lanPlan(config), () -> servers.alive().isEmpty(), AutoJoin.of("LAN", lan, timers), timers);
@@ -257,6 +254,35 @@ public final class GossipPools implements AutoCloseable {
                 null,
                 rediscovery,
                 new AtomicReference<>());
+    }
+
+    private static Pool openClientPool(
+            RuntimeConfig config, String nodeId, String enrollmentId, PoolHub events, Metrics metrics, Timers timers)
+            throws IOException {
+        String datacenter = config.node().datacenter();
+        ClientTags client = new ClientTags(datacenter, nodeId, config.get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT));
+        Map<String, String> tags = PraetorTag.addTo(EnrollmentTag.addTo(client.lan(), enrollmentId));
+        Pool lan = PoolOptions.lan(config)
+                .open(tags, new LanRule(datacenter, config.node().name(), nodeId, () -> false), events, metrics);
+        events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
+        RecoveryWitness witness = new RecoveryWitness(lan, tags);
+        events.add(witness);
+        witness.refresh();
+        return lan;
+    }
+
+    private static Pool openHeartbeatPool(
+            RuntimeConfig config, String nodeId, String enrollmentId, PoolHub events, Timers timers) {
+        AgentDetails agent = HeartbeatMembers.describe(
+                config.node().name(),
+                nodeId,
+                GoAddress.of(config.network().advertise()),
+                enrollmentId,
+                config.get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT));
+        Path directory = config.node().devMode() ? null : config.node().dataDirectory();
+        ServerAddresses addresses =
+                new ServerAddresses(config.network().ports(), directory == null ? null : directory.resolve("servers"));
+        return new HeartbeatPool(config.node().datacenter(), agent, addresses, events, timers);
     }
 
     private static RetryJoin retryJoin(
@@ -321,6 +347,11 @@ public final class GossipPools implements AutoCloseable {
     /** Makes a server reject members named {@code agentless} while a condition holds. It must not block. */
     public void reserveAgentlessName(BooleanSupplier condition) {
         agentlessReserved.set(condition);
+    }
+
+    /** Returns the stand-in for the LAN pool, or null if this agent gossips. */
+    public @Nullable HeartbeatPool heartbeats() {
+        return pools.lan() instanceof HeartbeatPool heartbeats ? heartbeats : null;
     }
 
     /** The servers of this datacenter. */

@@ -34,7 +34,12 @@ public final class MembershipJobs {
         }
         MembershipRecorder started = new MembershipRecorder(agent, files, gossip);
         recorder = started;
-        run(new ClusterRejoin(agent, files, gossip, started::isConnected), "failed to rejoin the cluster", blocking);
+        if (gossip.heartbeats() == null) {
+            run(
+                    new ClusterRejoin(agent, files, gossip, started::isConnected),
+                    "failed to rejoin the cluster",
+                    blocking);
+        }
         run(started, "failed to store the server list and gossip keys", blocking);
         run(new DnsAccess(agent, files, gossip), "failed to store the DNS setting", blocking);
     }

@@ -23,10 +23,7 @@ public final class CatalogModule implements ServerModule {
         registry.method(
                 CatalogMethods.REGISTER,
                 new CatalogRegister(
-                        proposals,
-                        new VirtualIpActivation(context),
-                        context.agentlessReserved(),
-                        context.pools().lan()));
+                        proposals, new VirtualIpActivation(context), context.agentlessReserved(), context.members()));
         registry.method(CatalogMethods.DEREGISTER, new CatalogDeregister(proposals));
         registry.method(
                 CatalogMethods.LIST_DATACENTERS, new CatalogListDatacenters(context.pools(), context.datacenter()));

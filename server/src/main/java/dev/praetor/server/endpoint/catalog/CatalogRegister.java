@@ -2,7 +2,7 @@ package dev.praetor.server.endpoint.catalog;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Submission;
-import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.Membership;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
@@ -32,7 +32,7 @@ import java.util.function.BooleanSupplier;
 
 /** Registers a node, a service and checks in one command (semantics.md 4.1, http-api.md 2.3.1). */
 public record CatalogRegister(
-        Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved, Pool lan)
+        Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved, Membership members)
         implements ServiceMethod<RegisterRequest, Nothing> {
 
     @Override
@@ -56,7 +56,7 @@ public record CatalogRegister(
     }
 
     private void requireNoIdConflict(RegisterRequest request, StateSnapshot state) {
-        String conflict = MemberIdentity.idConflict(state, lan, request.node(), request.id());
+        String conflict = MemberIdentity.idConflict(state, members, request.node(), request.id());
         if (conflict != null && !(request.skipNodeUpdate() && CatalogReads.node(state, request.node()) != null)) {
             throw new RpcException(conflict);
         }

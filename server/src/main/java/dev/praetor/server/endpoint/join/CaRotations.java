@@ -49,7 +49,7 @@ record CaRotations(ServerContext context, Enrollments nodes) {
     }
 
     private ClusterCaStatus status(StateSnapshot state) {
-        return ClusterCaReport.status(state, context.pools().lan().members());
+        return ClusterCaReport.status(state, context.members().members());
     }
 
     private Reply<ClusterCaStatus> rotate(CaRotationOptions options) {

@@ -110,7 +110,7 @@ record Enrollments(ServerContext context) {
     }
 
     private void requireRevocable(String name, String adviceIfAlive) {
-        for (Member member : context.pools().lan().members()) {
+        for (Member member : context.members().membersNamed(name)) {
             if (member.status() == MemberStatus.ALIVE && Names.same(member.name(), name)) {
                 throw new RpcException(
                         ErrorCode.CONFLICT,

@@ -4,7 +4,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.gossip.Member;
-import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.Membership;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.HealthCheck;
@@ -33,21 +33,21 @@ import org.jspecify.annotations.Nullable;
 public final class ExplainListing implements ServiceMethod<ExplainListingRequest, IndexedListingExplanation> {
 
     private final Watches watches;
-    private final Pool lan;
+    private final Membership members;
     private final Clock clock;
     private final OwnedListing owned;
 
-    public ExplainListing(Watches watches, Pool lan, Clock clock, AgentlessModule agentless) {
+    public ExplainListing(Watches watches, Membership members, Clock clock, AgentlessModule agentless) {
         this.owned = new OwnedListing(agentless, clock);
         this.watches = watches;
-        this.lan = lan;
+        this.members = members;
         this.clock = clock;
     }
 
     @Override
     public Reply<RpcResponse<IndexedListingExplanation>> call(ExplainListingRequest request, Permissions permissions) {
         Member member = member(request.node());
-        Reply<Duration> untilReaped = member == null ? Reply.of(Duration.ZERO) : lan.timeUntilReaped(member.name());
+        Reply<Duration> untilReaped = member == null ? Reply.of(Duration.ZERO) : members.timeUntilReaped(member.name());
         return untilReaped.then(remaining -> watches.once(
                 state -> Responses.unshared(new IndexedListingExplanation(
                         explain(request, permissions, state, member, remaining),
@@ -56,7 +56,7 @@ public final class ExplainListing implements ServiceMethod<ExplainListingRequest
     }
 
     private @Nullable Member member(String node) {
-        return lan.members().stream()
+        return members.membersNamed(node).stream()
                 .filter(member -> Names.same(member.name(), node))
                 .findFirst()
                 .orElse(null);

@@ -71,7 +71,7 @@ public final class PraetorModule implements ServerModule {
         registry.method(PraetorMethods.EXPLAIN_HEALTH, new ExplainHealth(watches, history, probingServer));
         registry.method(
                 PraetorMethods.EXPLAIN_LISTING,
-                new ExplainListing(watches, context.pools().lan(), context.clock(), agentless));
+                new ExplainListing(watches, context.members(), context.clock(), agentless));
         registry.method(
                 PraetorMethods.EXPLAIN_ACCESS, new ExplainAccess(watches, acl, context.clock(), context.datacenter()));
         registry.onStart(() -> context.consensus().onLeadership(history::leadership));

@@ -17,7 +17,12 @@ public final class RemovalModule implements ServerModule {
                 CatalogMethods.REMOVE,
                 new CatalogRemove(
                         new RemovalTools(
-                                proposals, context.pools(), context.events(), context.clock(), context.datacenter()),
+                                proposals,
+                                context.members(),
+                                context.pools(),
+                                context.events(),
+                                context.clock(),
+                                context.datacenter()),
                         new QuorumGuard(context)));
         registry.method(CatalogMethods.REMOVAL_DONE, new CatalogRemovalDone(proposals, context.datacenter()));
         registry.leaderTask(

@@ -5,7 +5,9 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Submission;
 import dev.praetor.gossip.Member;
+import dev.praetor.gossip.Membership;
 import dev.praetor.gossip.cluster.ForceLeave;
+import dev.praetor.gossip.cluster.NoGossipTag;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
@@ -23,7 +25,8 @@ import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /** The dependencies and shared steps of removals. Thread-safe. */
-public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast events, Clock clock, String datacenter) {
+public record RemovalTools(
+        Proposals proposals, Membership members, Pools pools, EventBroadcast events, Clock clock, String datacenter) {
 
     /** Returns the node name as the catalog spells it. Requests are case-insensitive, but ACL rules are not. */
     static String storedName(StateReader state, String node) {
@@ -31,10 +34,10 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
         return stored == null ? node : stored.node();
     }
 
-    /** Returns the node's LAN pool member, or {@code null}. */
+    /** Returns the node's member, or {@code null}. */
     @Nullable
     Member member(String node) {
-        for (Member member : pools.lan().members()) {
+        for (Member member : members.membersNamed(node)) {
             if (Names.same(member.name(), node)) {
                 return member;
             }
@@ -61,6 +64,10 @@ public record RemovalTools(Proposals proposals, Pools pools, EventBroadcast even
      * it again. A broadcast timeout is ignored, because gossip delivers the change later.
      */
     Reply<Submission.Applied> forceLeave(String node, Permissions caller) {
+        Member member = member(node);
+        if (member != null && NoGossipTag.isSet(member)) {
+            return members.forceLeave(member.name(), false).then(_ -> deregister(node, caller));
+        }
         PendingReply<Boolean> broadcast = new PendingReply<>();
         new ForceLeave(pools, datacenter).inBothPools(node, false).whenDone(outcome -> broadcast.succeed(true));
         return broadcast.then(done -> deregister(node, caller));

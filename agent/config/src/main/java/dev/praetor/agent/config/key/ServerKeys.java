@@ -3,6 +3,7 @@ package dev.praetor.agent.config.key;
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofSeconds;
 
+import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.protocol.settings.CleanupSettings;
 import dev.praetor.protocol.settings.HistorySettings;
@@ -93,6 +94,11 @@ public final class ServerKeys {
                     "autopilot.redundancy_zone_tag", "", "AutopilotRedundancyZoneTag")
             .seed(SET_AUTOPILOT)
             .doc("The `node_meta` key that names a server's [redundancy zone](../redundancy.md).");
+    public static final Key<Duration> HEARTBEAT_TIMEOUT = RELOADABLE
+            .duration("heartbeat_timeout", HeartbeatTimings.DEFAULT.timeout())
+            .scope(Scope.CLUSTER)
+            .doc("Time within which a dead [agent without gossip](../without-gossip.md) turns critical. From 5s to"
+                    + " 10m.");
     public static final Key<Duration> FAILED_NODE_AFTER = RELOADABLE
             .duration("cleanup.failed_node_after", CleanupSettings.DEFAULT.failedNodeAfter())
             .nonPositive(NonPositive.ONLY_ZERO)

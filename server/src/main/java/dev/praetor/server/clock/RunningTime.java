@@ -1,4 +1,4 @@
-package dev.praetor.server.agentless;
+package dev.praetor.server.clock;
 
 import dev.praetor.base.time.Clock;
 import java.time.Duration;
@@ -7,7 +7,7 @@ import java.time.Duration;
  * A monotonic clock that stands still while the process is paused, because no heartbeat can be received then. Its owner
  * must read it several times a second for as long as it measures anything. Not thread-safe.
  */
-final class RunningTime {
+public final class RunningTime {
 
     private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -15,13 +15,13 @@ final class RunningTime {
     private long lastRead;
     private long elapsed;
 
-    RunningTime(Clock clock) {
+    public RunningTime(Clock clock) {
         this.clock = clock;
         lastRead = clock.nanoTime();
     }
 
     /** Returns nanoseconds, starting at 0. */
-    long now() {
+    public long now() {
         long real = clock.nanoTime();
         elapsed += Math.min(real - lastRead, PAUSE_NANOS);
         lastRead = real;

@@ -1,0 +1,57 @@
+package dev.praetor.protocol;
+
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.heartbeat.AgentReports;
+import dev.praetor.model.heartbeat.AgentReportsCodec;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.model.heartbeat.HeartbeatRequestCodec;
+import dev.praetor.model.heartbeat.HeartbeatResponse;
+import dev.praetor.model.heartbeat.HeartbeatResponseCodec;
+import dev.praetor.model.heartbeat.ReportSession;
+import dev.praetor.model.heartbeat.ReportSessionCodec;
+import dev.praetor.model.wire.Codec;
+import dev.praetor.model.wire.Codecs;
+
+/** The RPC methods that keep client agents without gossip in the cluster. */
+public final class HeartbeatMethods {
+
+    /**
+     * Tells a server that an agent is alive or leaving. The server holds the call until it has news or the next heartbeat
+     * is due. It works without a leader, and the node's certificate can take the place of the permission.
+     */
+    public static final Method<HeartbeatRequest, HeartbeatResponse> HEARTBEAT = new Method<>(
+            "Praetor.Heartbeat",
+            Feature.HEARTBEATS,
+            PermissionRules.of(PermissionRule.check(Resource.NODE, Access.WRITE)),
+            RateClass.EXEMPT,
+            Routing.leaderless(_ -> "", request -> request.writeRequest().token()),
+            HeartbeatRequestCodec.INSTANCE,
+            HeartbeatResponseCodec.INSTANCE);
+
+    /**
+     * Passes a server's changes to the leader, which first calls {@link #CONFIRM} for a new session. Not idempotent: after
+     * a failure, open a new session.
+     */
+    public static final Method<AgentReports, Boolean> REPORT =
+            betweenServers("Praetor.ReportAgents", AgentReportsCodec.INSTANCE);
+
+    /** Returns whether the receiver reports in this session. */
+    public static final Method<ReportSession, Boolean> CONFIRM =
+            betweenServers("Praetor.ConfirmAgentReports", ReportSessionCodec.INSTANCE);
+
+    private HeartbeatMethods() {}
+
+    /** A server sends these only after a heartbeat has passed the feature gate. */
+    private static <Q> Method<Q, Boolean> betweenServers(String name, Codec<Q> request) {
+        return new Method<>(
+                name,
+                Feature.BASELINE,
+                PermissionRules.none(),
+                RateClass.EXEMPT,
+                Routing.open(_ -> ""),
+                request,
+                Codecs.BOOL);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.praetor.server.heartbeat;
+
+import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.gossip.Member;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.agentless.Agentless;
+import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.endpoint.Uuids;
+import dev.praetor.server.members.AllMembers;
+import dev.praetor.server.members.MemberIdentity;
+import dev.praetor.server.members.ServerMember;
+import java.net.InetAddress;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether an agent without gossip may be a member. The rules are those of a gossip pool. Thread-safe. */
+record AgentRules(String datacenter, Consensus consensus, AllMembers members, BooleanSupplier agentlessReserved) {
+
+    /** The longest node name, and the longest of an agent's other values, in characters. */
+    static final int MAX_LENGTH = 512;
+
+    /** @throws RpcException if the request could never be accepted */
+    void validate(HeartbeatRequest request) {
+        AgentDetails agent = request.agent();
+        if (Stream.of(
+                        request.datacenter(),
+                        agent.name(),
+                        agent.id(),
+                        agent.address(),
+                        agent.build(),
+                        agent.praetorBuild(),
+                        agent.enrollment())
+                .anyMatch(value -> value.length() > MAX_LENGTH)) {
+            throw new RpcException("Invalid heartbeat: a value is longer than " + MAX_LENGTH + " characters");
+        }
+        if (agent.name().isEmpty() || !Uuids.isValid(agent.id())) {
+            throw new RpcException("Invalid heartbeat: it needs a node name and a UUID, but has "
+                    + GoQuote.quote(agent.name()) + " and " + GoQuote.quote(agent.id()));
+        }
+        InetAddress address = GoAddress.parse(agent.address());
+        if (address == null || !GoAddress.text(address).equals(agent.address())) {
+            throw new RpcException("Invalid heartbeat: " + GoQuote.quote(agent.address()) + " is not an IP address");
+        }
+        if (!request.datacenter().equals(datacenter)) {
+            throw new RpcException(
+                    "Member '" + agent.name() + "' part of wrong datacenter '" + request.datacenter() + "'");
+        }
+    }
+
+    /** Returns why an agent cannot be a member at the moment, or null. A name belongs to its first live agent. */
+    @Nullable
+    String objection(AgentDetails agent) {
+        if (Agentless.isNode(agent.name()) && agentlessReserved.getAsBoolean()) {
+            return Agentless.RESERVED_NAME;
+        }
+        for (Member holder : members.membersNamed(agent.name())) {
+            String address = GoAddress.text(holder.address().getAddress());
+            boolean isServer = ServerMember.ofPeer(holder) != null && holder.status() != MemberStatus.LEFT;
+            boolean isSame = holder.name().equals(agent.name())
+                    && holder.tag("id").equals(agent.id())
+                    && address.equals(agent.address());
+            if (isServer || (holder.status() == MemberStatus.ALIVE && !isSame)) {
+                return "Node name conflicts with another node at " + address + ". Names must be unique!";
+            }
+        }
+        return MemberIdentity.idConflict(consensus.snapshot(), members, agent.name(), agent.id());
+    }
+}

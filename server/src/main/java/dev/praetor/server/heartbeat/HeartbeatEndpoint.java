@@ -1,0 +1,61 @@
+package dev.praetor.server.heartbeat;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.model.heartbeat.HeartbeatResponse;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.join.JoinTables;
+import dev.praetor.state.table.Names;
+
+/** Checks a heartbeat before it counts. Thread-safe. */
+record HeartbeatEndpoint(TokenResolver tokens, AgentRules rules, HeartbeatReporter reporter)
+        implements ServiceMethod<HeartbeatRequest, HeartbeatResponse> {
+
+    /** @param caller has no token's permissions, because the token is resolved only if it is needed */
+    @Override
+    public Reply<RpcResponse<HeartbeatResponse>> call(HeartbeatRequest request, Permissions caller) {
+        return authorize(request, caller).then(_ -> receive(request)).map(Responses::unshared);
+    }
+
+    private Reply<Permissions> authorize(HeartbeatRequest request, Permissions caller) {
+        String certified = caller.certifiedNode();
+        if (!certified.isEmpty() && !Names.same(certified, request.agent().name())) {
+            throw new RpcException(
+                    ErrorCode.PERMISSION_DENIED,
+                    "Permission denied: the certificate of node " + GoQuote.quote(certified)
+                            + " cannot send another node's heartbeats");
+        }
+        // A revoked certificate's connection is closed. A node that this server does not know yet needs its token.
+        if (!certified.isEmpty() && JoinTables.node(rules.consensus().snapshot(), certified) != null) {
+            return Reply.of(caller);
+        }
+        String token = request.writeRequest().token();
+        Reply<Permissions> pending = tokens.resolveAsync(token);
+        return (pending == null ? Reply.of(tokens.of(token)) : pending).map(permissions -> {
+            permissions.require(Resource.NODE, Access.WRITE, request.agent().name());
+            return permissions;
+        });
+    }
+
+    private Reply<HeartbeatResponse> receive(HeartbeatRequest request) {
+        rules.validate(request);
+        AgentDetails agent = request.agent();
+        boolean isMember = HeartbeatAgent.statusOf(agent, rules.members().row(agent.name())) == HeartbeatAgent.ALIVE;
+        String objection = isMember ? null : rules.objection(agent);
+        if (objection != null) {
+            throw new RpcException(objection);
+        }
+        return reporter.receive(request);
+    }
+}

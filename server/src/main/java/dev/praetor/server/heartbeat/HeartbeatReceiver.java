@@ -1,0 +1,261 @@
+package dev.praetor.server.heartbeat;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
+import dev.praetor.gossip.UserEvent;
+import dev.praetor.model.heartbeat.AgentReport;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.model.heartbeat.HeartbeatResponse;
+import dev.praetor.model.heartbeat.HeartbeatTimings;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.members.AllMembers;
+import dev.praetor.state.table.Names;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The agents that are attached to this server. It holds their heartbeats, notices when these stop, and collects the
+ * changes that {@link HeartbeatReporter} sends to the leader. Thread-safe. The lock is not held during responses.
+ */
+final class HeartbeatReceiver {
+
+    /** The estimated size of an attached agent with its held call, in bytes. Its connection is counted separately. */
+    private static final int AGENT_BYTES = 2048;
+
+    /** Each response brings a new heartbeat, so this bounds the load that a stream of events causes. */
+    private static final int MAX_EARLY_RESPONSES_PER_TICK = 500;
+
+    private final AllMembers members;
+    private final Clock clock;
+    private final HeapPool memory = HeapPool.of(HeapShare.ATTACHED_AGENTS);
+
+    /** By lowercase name. */
+    @GuardedBy("this")
+    private final Map<String, Attachment> attached = new HashMap<>();
+
+    /** The latest change of each agent that the session has not sent. Null while there is no session. */
+    @GuardedBy("this")
+    private @Nullable SequencedMap<String, AgentReport> unreported;
+
+    @GuardedBy("this")
+    private final RecentEvents events;
+
+    @GuardedBy("this")
+    private Conditions conditions = new Conditions(HeartbeatTimings.DEFAULT, new ServerList(List.of(), 0), false);
+
+    /** @param cutOff whether this server's reports do not reach a leader */
+    record Conditions(HeartbeatTimings timings, ServerList servers, boolean cutOff) {}
+
+    private record HeldCall(HeartbeatRequest request, PendingReply<HeartbeatResponse> reply, long until) {}
+
+    private static final class Attachment {
+        AgentReport report;
+        long expires;
+
+        @Nullable
+        HeldCall held;
+
+        /** Whether the agent should get a response before its next heartbeat is due. */
+        boolean hasNews;
+
+        Attachment(AgentReport report) {
+            this.report = report;
+        }
+    }
+
+    /** @param epoch a random number other than 0 */
+    HeartbeatReceiver(AllMembers members, Clock clock, long epoch) {
+        this.members = members;
+        this.clock = clock;
+        this.events = new RecentEvents(epoch);
+    }
+
+    /**
+     * Counts a heartbeat that has passed all checks.
+     *
+     * @throws RpcException if there is no memory for another agent
+     */
+    Reply<HeartbeatResponse> receive(HeartbeatRequest request) {
+        String key = Names.lower(request.agent().name());
+        HeldCall superseded;
+        Reply<HeartbeatResponse> reply;
+        synchronized (this) {
+            long now = clock.nanoTime();
+            Attachment attachment = attach(key, request);
+            attachment.expires = now + conditions.timings().expiry().toNanos();
+            superseded = attachment.held;
+            attachment.held = null;
+            if (events.isOwn(request.cursor())) {
+                attachment.held = new HeldCall(
+                        request,
+                        new PendingReply<>(),
+                        now + conditions.timings().interval().toNanos());
+                reply = attachment.held.reply();
+            } else {
+                reply = Reply.of(response(key, request, now));
+            }
+        }
+        if (superseded != null) {
+            superseded.reply().fail(new RpcException("Another heartbeat has arrived for this node"));
+        }
+        return reply;
+    }
+
+    @GuardedBy("this")
+    private Attachment attach(String key, HeartbeatRequest request) {
+        HeartbeatAgent row = members.row(key);
+        int wanted = request.leaving() ? HeartbeatAgent.LEFT : HeartbeatAgent.ALIVE;
+        AgentReport report = new AgentReport(request.agent(), wanted, HeartbeatAgent.indexOf(row));
+        Attachment attachment = attached.get(key);
+        if (attachment == null) {
+            if (!memory.tryReserve(AGENT_BYTES)) {
+                throw new RpcException("This server has too many agents without gossip: they use the limit of "
+                        + memory.describeLimit() + "; " + HeapShare.REMEDY);
+            }
+            attachment = new Attachment(report);
+            attached.put(key, attachment);
+        } else if (attachment.report.equals(report) && HeartbeatAgent.statusOf(request.agent(), row) == wanted) {
+            attachment.hasNews |= request.leaving();
+            return attachment;
+        }
+        attachment.report = report;
+        queue(key, report);
+        return attachment;
+    }
+
+    @GuardedBy("this")
+    private void queue(String key, AgentReport report) {
+        if (unreported != null) {
+            unreported.put(key, report);
+        }
+    }
+
+    /** Tells an agent that its row has changed, so that its next heartbeat refers to the new row. */
+    synchronized void rowChanged(String name) {
+        Attachment attachment = attached.get(Names.lower(name));
+        if (attachment != null) {
+            attachment.hasNews = true;
+        }
+    }
+
+    synchronized void relay(UserEvent event) {
+        events.add(event, clock.nanoTime());
+    }
+
+    synchronized void update(Conditions changed) {
+        if (changed.cutOff() && !conditions.cutOff()) {
+            attached.values().forEach(attachment -> attachment.hasNews = true);
+        }
+        conditions = changed;
+    }
+
+    /** Responds to the heartbeats that are due or have news, and detaches the agents that have gone silent. */
+    void tick() {
+        List<Runnable> responses = new ArrayList<>();
+        synchronized (this) {
+            long now = clock.nanoTime();
+            int early = 0;
+            for (Iterator<Map.Entry<String, Attachment>> all =
+                            attached.entrySet().iterator();
+                    all.hasNext(); ) {
+                Map.Entry<String, Attachment> entry = all.next();
+                String key = entry.getKey();
+                Attachment attachment = entry.getValue();
+                HeldCall held = attachment.held;
+                if (held != null
+                        && (now - held.until() >= 0
+                                || (hasNews(key, attachment, held) && early++ < MAX_EARLY_RESPONSES_PER_TICK))) {
+                    HeartbeatResponse response = response(key, held.request(), now);
+                    responses.add(() -> held.reply().succeed(response));
+                    attachment.held = null;
+                    attachment.hasNews = false;
+                }
+                if (now - attachment.expires >= 0) {
+                    all.remove();
+                    memory.release(AGENT_BYTES);
+                    queue(key, new AgentReport(attachment.report.agent(), HeartbeatAgent.FAILED, 0));
+                }
+            }
+        }
+        responses.forEach(response -> Tasks.run("heartbeat_response", response));
+    }
+
+    @GuardedBy("this")
+    private boolean hasNews(String key, Attachment attachment, HeldCall held) {
+        return attachment.hasNews || events.hasNews(key, held.request().cursor());
+    }
+
+    @GuardedBy("this")
+    private HeartbeatResponse response(String key, HeartbeatRequest request, long now) {
+        HeartbeatAgent row = members.row(key);
+        ServerList servers = conditions.servers();
+        return new HeartbeatResponse(
+                HeartbeatAgent.statusOf(request.agent(), row),
+                HeartbeatAgent.indexOf(row),
+                conditions.cutOff(),
+                conditions.timings().timeout(),
+                members.approximateCount(),
+                servers.hash(),
+                request.serversHash() == servers.hash() ? null : servers.servers(),
+                events.cursor(),
+                events.missedBy(key, request, now));
+    }
+
+    /** Forgets all agents without reporting them as failed. Those with a held call are told to send a new heartbeat. */
+    void detachAll() {
+        List<Runnable> responses = new ArrayList<>();
+        synchronized (this) {
+            for (Map.Entry<String, Attachment> entry : attached.entrySet()) {
+                HeldCall held = entry.getValue().held;
+                if (held != null) {
+                    HeartbeatResponse response = response(entry.getKey(), held.request(), clock.nanoTime());
+                    responses.add(() -> held.reply().succeed(response));
+                }
+            }
+            memory.release((long) AGENT_BYTES * attached.size());
+            attached.clear();
+        }
+        responses.forEach(response -> Tasks.run("heartbeat_response", response));
+    }
+
+    /** Starts collecting changes for a new session, beginning with every attached agent. */
+    synchronized void startReports() {
+        unreported = new LinkedHashMap<>();
+        for (Map.Entry<String, Attachment> entry : attached.entrySet()) {
+            queue(entry.getKey(), entry.getValue().report);
+        }
+    }
+
+    synchronized void stopReports() {
+        unreported = null;
+    }
+
+    synchronized boolean hasReports() {
+        return unreported != null && !unreported.isEmpty();
+    }
+
+    synchronized List<AgentReport> takeReports(int limit) {
+        List<AgentReport> taken = new ArrayList<>();
+        while (unreported != null && !unreported.isEmpty() && taken.size() < limit) {
+            taken.add(unreported.pollFirstEntry().getValue());
+        }
+        return taken;
+    }
+
+    /** Returns the number of attached agents. */
+    synchronized int size() {
+        return attached.size();
+    }
+}

@@ -1,0 +1,389 @@
+package dev.praetor.server.heartbeat.client;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.SerialExecutor;
+import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.EventCursor;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.model.heartbeat.HeartbeatResponse;
+import dev.praetor.model.heartbeat.HeartbeatTimings;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.protocol.HeartbeatMethods;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
+import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.CallFailedException;
+import dev.praetor.rpc.RemoteException;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.members.ServerChoice;
+import dev.praetor.server.route.PeerClient;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Keeps an agent without gossip attached to a server, and sends the agent's other RPCs to the same one.
+ *
+ * <p>One heartbeat is always in flight, because the server holds it until the next is due. When it fails, or the server
+ * says that it has no leader, the agent tries the next address. Other RPCs follow only once a server has responded there.
+ *
+ * <p>The methods are thread-safe. The state is owned by a serial executor, which also runs the listener.
+ */
+public final class HeartbeatSender implements ServerChoice, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.client");
+
+    /** The first pause after every address has failed. It doubles up to the heartbeat interval. */
+    private static final Duration MIN_BACKOFF = Duration.ofMillis(250);
+
+    /** When a server dies, its agents spread their reconnects over this time per member, up to the heartbeat interval. */
+    private static final Duration SPREAD_PER_MEMBER = Duration.ofMillis(1);
+
+    /** In a larger datacenter, only about this many agents move to another server in each round of rebalancing. */
+    private static final int MAX_MOVES = 1000;
+
+    private static final String NO_SERVERS = "No known Consul servers";
+
+    /** Must not block. */
+    public interface Listener {
+        void responded(HeartbeatResponse response);
+
+        /** Called after each round in which no address worked. */
+        void failed(String reason);
+    }
+
+    /**
+     * What the agent needs to reach servers.
+     *
+     * @param onFailure called for each other RPC that finds no server, no response or no leader
+     */
+    public record Transport(
+            CallClient calls,
+            Supplier<String> token,
+            Clock clock,
+            Timers timers,
+            RandomGenerator random,
+            Runnable onFailure) {}
+
+    private final String datacenter;
+    private final AgentDetails agent;
+    private final Transport transport;
+    private final PeerClient client;
+    private final Listener listener;
+    private final Executor executor = SerialExecutor.draining("heartbeat", Runnable::run);
+    private final ServerCandidates candidates;
+
+    /** The server that last responded. */
+    private volatile @Nullable ServerAddress current;
+
+    /** Whether no server responded in the last round, not even with an error. */
+    private volatile boolean unreachable;
+
+    private volatile List<InetSocketAddress> learned = List.of();
+    private volatile int members;
+
+    private HeartbeatTimings timings = HeartbeatTimings.DEFAULT;
+    private EventCursor cursor = EventCursor.NONE;
+    private long serversHash;
+    private @Nullable Long firstResponseAt;
+    private long lastResponseAt;
+
+    /** Cancels the call or the pause that is in progress. Null before the first attempt. */
+    private @Nullable Runnable cancel;
+
+    private long attempt;
+    private int failures;
+    private int rounds;
+
+    /** The error to report for this round. A server's rejection says more than a failed dial. */
+    private String reason = "";
+
+    private boolean rejected;
+    private boolean leaving;
+    private boolean closed;
+
+    /** Does nothing until it has an address. */
+    public HeartbeatSender(String datacenter, AgentDetails agent, Transport transport, Listener listener) {
+        this.datacenter = datacenter;
+        this.agent = agent;
+        this.transport = transport;
+        this.client = new PeerClient(transport.calls());
+        this.listener = listener;
+        this.candidates = new ServerCandidates(transport.random());
+    }
+
+    /** Adds addresses from the configuration, each of a server's port or of a load balancer. */
+    public void addConfigured(List<InetSocketAddress> addresses) {
+        executor.execute(() -> {
+            candidates.addConfigured(addresses);
+            startIfIdle();
+        });
+    }
+
+    /** Replaces the addresses that the servers advertise. */
+    public void setLearned(List<InetSocketAddress> addresses) {
+        executor.execute(() -> {
+            candidates.setLearned(addresses);
+            learned = candidates.learned();
+            startIfIdle();
+        });
+    }
+
+    private void startIfIdle() {
+        if (cancel == null) {
+            tryNext();
+        }
+    }
+
+    /** Asks to leave from now on. The listener sees in the responses when that has happened. */
+    public void leave() {
+        executor.execute(() -> {
+            leaving = true;
+            ServerAddress server = current;
+            if (server != null && failures == 0) {
+                send(server, false);
+            }
+        });
+    }
+
+    private void tryNext() {
+        InetSocketAddress address = candidates.next();
+        if (address == null) {
+            cancel = null;
+        } else {
+            send(serverAt(address), false);
+        }
+    }
+
+    /** A server has one address however it was found, so that all calls share its connection. */
+    private ServerAddress serverAt(InetSocketAddress address) {
+        return new ServerAddress(datacenter, "server", address, true);
+    }
+
+    /** @param held whether the server may hold the call; otherwise a frozen server is noticed sooner */
+    private void send(ServerAddress server, boolean held) {
+        long number = nextAttempt();
+        if (closed) {
+            return;
+        }
+        HeartbeatRequest request = new HeartbeatRequest(
+                datacenter,
+                agent,
+                leaving,
+                serversHash,
+                held ? cursor : EventCursor.NONE,
+                lookback(),
+                new WriteRequest(transport.token().get()));
+        Duration timeout = held ? timings.interval().plus(timings.patience()) : timings.patience();
+        long deadline = transport.clock().nanoTime() + timeout.toNanos();
+        Reply<HeartbeatResponse> reply =
+                Reply.done().then(_ -> client.call(server, HeartbeatMethods.HEARTBEAT, request, timeout));
+        cancel = reply::cancel;
+        reply.whenDone(outcome -> ifCurrent(number, () -> {
+            switch (outcome) {
+                case Outcome.Success<HeartbeatResponse>(HeartbeatResponse response) ->
+                    responded(server, response, held);
+                case Outcome.Failure<HeartbeatResponse>(Throwable cause) ->
+                    attemptFailed(server, cause, transport.clock().nanoTime() - deadline >= 0);
+            }
+        }));
+    }
+
+    private long nextAttempt() {
+        if (cancel != null) {
+            cancel.run();
+        }
+        return ++attempt;
+    }
+
+    private void ifCurrent(long number, Runnable step) {
+        executor.execute(() -> {
+            if (number == attempt) {
+                step.run();
+            }
+        });
+    }
+
+    /** Covers the time since the last response and the delay of gossip between servers, but not the time before joining. */
+    private Duration lookback() {
+        long now = transport.clock().nanoTime();
+        return firstResponseAt == null
+                ? Duration.ZERO
+                : Duration.ofNanos(Math.min(
+                        now - firstResponseAt,
+                        now - lastResponseAt + timings.patience().toNanos()));
+    }
+
+    private void responded(ServerAddress server, HeartbeatResponse response, boolean held) {
+        if (!server.equals(current) || rounds > 0) {
+            LOG.atLevel(current == null || failures > 0 ? Level.INFO : Level.DEBUG)
+                    .addKeyValue("server", server.hostAndPort())
+                    .log("sending heartbeats to server");
+        }
+        current = server;
+        unreachable = false;
+        rejected = false;
+        failures = 0;
+        rounds = 0;
+        reason = "";
+        members = response.members();
+        timings = new HeartbeatTimings(response.timeout());
+        cursor = response.cursor();
+        serversHash = response.serversHash();
+        lastResponseAt = transport.clock().nanoTime();
+        firstResponseAt = firstResponseAt == null ? lastResponseAt : firstResponseAt;
+        long number = nextAttempt();
+        Tasks.run("heartbeat_listener", () -> listener.responded(response));
+        // The listener's calls, which may change the learned addresses, run first.
+        ifCurrent(number, () -> {
+            candidates.worked(server.address());
+            if (response.cutOff() && held) {
+                leaveLoadBalancer(server);
+                tryNext();
+            } else {
+                send(server, true);
+            }
+        });
+    }
+
+    /** Only a new connection can reach another server at the same address. */
+    private void leaveLoadBalancer(ServerAddress server) {
+        if (!candidates.isLearned(server.address())) {
+            transport.calls().disconnect(server);
+        }
+    }
+
+    private void attemptFailed(ServerAddress server, Throwable cause, boolean timedOut) {
+        if (cause instanceof CallFailedException failure && failure.sent()) {
+            // The connection may lead nowhere, as after a NAT has forgotten it.
+            transport.calls().disconnect(server);
+        } else if (cause instanceof RemoteException) {
+            leaveLoadBalancer(server);
+        }
+        if (current == null && ErrorCode.of(cause).isDenial()) {
+            // Setting a better token through the API needs a server that can resolve the caller's own.
+            current = server;
+        }
+        rejected |= cause instanceof RemoteException;
+        if (cause instanceof RemoteException || reason.isEmpty()) {
+            reason = server.hostAndPort() + ": " + explain(cause);
+        }
+        LOG.atDebug()
+                .addKeyValue("server", server.hostAndPort())
+                .addKeyValue("error", cause.getMessage())
+                .log("heartbeat failed");
+        failures++;
+        // Timeouts are spread over the interval anyway, but all agents notice a closed connection at once.
+        Duration pause = failures == 1 && !timedOut ? jitter(SPREAD_PER_MEMBER.multipliedBy(members)) : Duration.ZERO;
+        if (failures % Math.max(1, candidates.size()) == 0) {
+            pause = pause.plus(endRound());
+        }
+        long number = nextAttempt();
+        cancel = transport.timers().schedule(pause, () -> ifCurrent(number, this::tryNext))::cancel;
+    }
+
+    private static String explain(Throwable cause) {
+        ErrorCode code = ErrorCode.of(cause);
+        if (code == ErrorCode.UNKNOWN_METHOD) {
+            return "the server does not support agents without gossip; upgrade the servers to Praetor 0.5.0 or later,"
+                    + " or set gossip_lan.enabled = true";
+        }
+        return cause.getMessage() + (code.isDenial() ? "; the agent token needs node:write on this node" : "");
+    }
+
+    /** Returns the pause before the next round. It stays well below the expiry time, which restarts with the servers. */
+    private Duration endRound() {
+        String error = reason;
+        unreachable = !rejected;
+        rejected = false;
+        reason = "";
+        Tasks.run("heartbeat_listener", () -> listener.failed(error));
+        return jitter(MIN_BACKOFF.multipliedBy(1L << Math.min(rounds++, 10))).plus(MIN_BACKOFF);
+    }
+
+    private Duration jitter(Duration limit) {
+        return Duration.ofNanos(transport
+                .random()
+                .nextLong(Math.clamp(limit.toNanos(), 1, timings.interval().toNanos())));
+    }
+
+    /** Returns the approximate number of agents in the datacenter, or 0 before the first response. */
+    public int members() {
+        return members;
+    }
+
+    @Override
+    public ServerAddress server() {
+        ServerAddress server = current;
+        if (server != null && !unreachable) {
+            return server;
+        }
+        transport.onFailure().run();
+        // During an outage only the heartbeats dial, so that their backoff protects the servers that return.
+        throw server == null ? new RpcException(NO_SERVERS) : new TryAgainException(NO_SERVERS);
+    }
+
+    /** The heartbeat in flight notices the same failure, and moves on. */
+    @Override
+    public void failed(ServerAddress server, String method, String error) {
+        LOG.atError()
+                .addKeyValue("method", method)
+                .addKeyValue("server", server.hostAndPort())
+                .addKeyValue("error", error)
+                .log("RPC failed to server");
+    }
+
+    @Override
+    public void unavailable() {
+        transport.onFailure().run();
+    }
+
+    @Override
+    public List<ServerAddress> shuffled() {
+        List<ServerAddress> servers = new ArrayList<>();
+        if (transport.random().nextInt(Math.max(1, members)) < MAX_MOVES) {
+            learned.forEach(address -> servers.add(serverAt(address)));
+            Collections.shuffle(servers, transport.random());
+        }
+        // The agent stays where it is, such as behind a load balancer, if no other address responds.
+        Optional.ofNullable(current).ifPresent(servers::add);
+        return servers;
+    }
+
+    @Override
+    public void prefer(ServerAddress server) {
+        executor.execute(() -> {
+            if (!server.equals(current) && failures == 0) {
+                send(server, false);
+            }
+        });
+    }
+
+    /** Does nothing: the heartbeats keep trying. */
+    @Override
+    public void noneResponded() {}
+
+    /** Stops without leaving. Idempotent. */
+    @Override
+    public void close() {
+        executor.execute(() -> {
+            closed = true;
+            nextAttempt();
+        });
+    }
+}

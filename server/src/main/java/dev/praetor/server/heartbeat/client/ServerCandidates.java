@@ -1,0 +1,102 @@
+package dev.praetor.server.heartbeat.client;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The addresses at which an agent without gossip may reach a server, and the order in which it tries them.
+ *
+ * <p>The <em>configured</em> addresses come from {@code retry_join}, and the <em>learned</em> ones from the servers. Behind
+ * a load balancer, every learned address may be unreachable, and each costs a timeout. So the two kinds take turns,
+ * starting with the kind that last worked. Not thread-safe.
+ */
+final class ServerCandidates {
+
+    /** Cloud auto-join finds new addresses whenever servers are replaced, so the oldest are dropped. */
+    static final int MAX_CONFIGURED = 64;
+
+    private final RandomGenerator random;
+
+    // The next address to try comes first.
+    private final List<InetSocketAddress> configured = new ArrayList<>();
+    private final List<InetSocketAddress> learned = new ArrayList<>();
+
+    /** The configured addresses, with the one that was added longest ago first. */
+    private final SequencedSet<InetSocketAddress> byAge = new LinkedHashSet<>();
+
+    private boolean learnedIsNext = true;
+
+    ServerCandidates(RandomGenerator random) {
+        this.random = random;
+    }
+
+    void addConfigured(List<InetSocketAddress> addresses) {
+        addresses.forEach(byAge::addLast);
+        while (byAge.size() > MAX_CONFIGURED) {
+            byAge.removeFirst();
+        }
+        replace(configured, byAge);
+    }
+
+    void setLearned(List<InetSocketAddress> addresses) {
+        replace(learned, addresses);
+    }
+
+    /** New addresses get a random position, so that agents spread over the servers. */
+    private void replace(List<InetSocketAddress> order, Collection<InetSocketAddress> addresses) {
+        order.retainAll(addresses);
+        for (InetSocketAddress address : addresses) {
+            if (!order.contains(address)) {
+                order.add(random.nextInt(order.size() + 1), address);
+            }
+        }
+    }
+
+    List<InetSocketAddress> learned() {
+        return List.copyOf(learned);
+    }
+
+    /** Returns whether an address is known to be a server's own, and so is not a load balancer's. */
+    boolean isLearned(InetSocketAddress address) {
+        return learned.contains(address);
+    }
+
+    /** Returns the number of attempts that make up one round. */
+    int size() {
+        return configured.size() + learned.size();
+    }
+
+    /** Returns the address to try next, or null if there is none. */
+    @Nullable
+    InetSocketAddress next() {
+        List<InetSocketAddress> order =
+                configured.isEmpty() || (learnedIsNext && !learned.isEmpty()) ? learned : configured;
+        if (order.isEmpty()) {
+            return null;
+        }
+        learnedIsNext = !learnedIsNext;
+        InetSocketAddress address = order.getFirst();
+        moveToEnd(address);
+        return address;
+    }
+
+    /** Notes that a server responded at an address. When it stops doing so, others of the same kind are next. */
+    void worked(InetSocketAddress address) {
+        learnedIsNext = isLearned(address);
+        moveToEnd(address);
+    }
+
+    private void moveToEnd(InetSocketAddress address) {
+        for (List<InetSocketAddress> order : List.of(configured, learned)) {
+            if (order.remove(address)) {
+                order.add(address);
+            }
+        }
+    }
+}

@@ -1,0 +1,58 @@
+/**
+ * Keeps track of client agents that send heartbeats instead of gossiping.
+ *
+ * <h2>The problem</h2>
+ *
+ * <p>Such an agent can only dial out, so its heartbeats are the only evidence that it is alive. But they also stop when its
+ * server dies, and nobody counts them during an election. A wrong verdict is expensive: it takes the node's services out
+ * of DNS and releases its locks. And with 100,000 agents, heartbeats can neither enter the Raft log nor all reach the
+ * leader.
+ *
+ * <h2>The parts</h2>
+ *
+ * <pre>
+ * agent --heartbeat--&gt; any server --report--&gt; leader --Raft--&gt; row --event--&gt; MemberReconciler --&gt; serfHealth
+ * HeartbeatSender      HeartbeatReceiver      Liveness          AllMembers
+ * </pre>
+ *
+ * <ul>
+ *   <li>An agent is <em>attached</em> to a server from a heartbeat until the heartbeats stop for the expiry time. The
+ *       server holds each call until the next one is due, so it can respond early to deliver an event.
+ *   <li>A server reports only changes among its attached agents. Its reports form a <em>session</em>. Any failure ends
+ *       the session, and the next one starts with a full list, so the two sides never disagree.
+ *   <li>The leader stores each agent's membership as a <em>row</em>: alive, failed or left. A row changes only when the
+ *       membership does. Every server presents the rows as pool members, so the rest of the server sees no difference.
+ * </ul>
+ *
+ * <h2>The invariant</h2>
+ *
+ * <p><b>An agent fails only after it had a whole expiry time to reach a server whose reports the leader hears.</b>
+ *
+ * <ul>
+ *   <li>An agent stays alive while any session has it attached, so moving to another server needs no coordination.
+ *   <li>When a session ends or a term starts, the leader has lost evidence, and the agents concerned get a <em>grace
+ *       period</em> of one expiry time. It is extended while such agents keep arriving, because thousands of TLS handshakes
+ *       may take longer.
+ *   <li>A server that cannot report says so in its responses, and its agents try another.
+ *   <li>Time in which a process was paused does not count. A server that was paused ends its session.
+ * </ul>
+ *
+ * <p>An attachment outlives the agent's move to another server, so a report may be older than the row. It names the index
+ * of the row that its server saw, and changes only that version of the row. Otherwise an old attachment would bring back
+ * an agent that has left. A live agent is not affected, because its next heartbeat creates a new report.
+ *
+ * <h2>Trust</h2>
+ *
+ * <p>A heartbeat needs the node's certificate, or {@code node:write} on it. Reports carry no token. Instead, the leader
+ * calls back the Raft peer that a new session names, and has it confirm the session's secret.
+ *
+ * <h2>Alternatives that do not work</h2>
+ *
+ * <p>Failing an agent when its connection closes would fail thousands whenever a server or load balancer restarts. Keeping
+ * the membership only in the leader's memory would leave a new leader unable to tell these agents' nodes from those of
+ * reaped gossip members, which it must remove.
+ */
+@NullMarked
+package dev.praetor.server.heartbeat;
+
+import org.jspecify.annotations.NullMarked;
