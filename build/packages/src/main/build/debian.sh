@@ -55,6 +55,7 @@ put 755 prerm DEBIAN/prerm
 put 755 postrm DEBIAN/postrm
 fill control >"$root/DEBIAN/control"
 find "$root" -exec touch -h -d 2026-01-01T00:00:00Z {} +
-SOURCE_DATE_EPOCH=1767225600 dpkg-deb --root-owner-group -Zgzip -z6 --build "$root" "$target/praetor_${version}_$architecture.deb" >/dev/null
+SOURCE_DATE_EPOCH=1767225600 dpkg-deb --root-owner-group -Zgzip "-z${PRAETOR_COMPRESSION:-6}" --build "$root" \
+    "$target/praetor_${version}_$architecture.deb" >/dev/null
 rm -rf "$root"
 echo "packages: $target/praetor_${version}_$architecture.deb"

@@ -77,7 +77,7 @@ for layer in system program cache; do
     # These directories belong to the `consul` user.
     [ ! -d "$work/$layer/consul" ] || pack --owner=100 --group=1000 -C "$work/$layer" -rf "$work/layer" ./consul
     contents=$contents${contents:+,}\"sha256:$(digest_of "$work/layer")\"
-    gzip -n "$work/layer"
+    gzip -n "-${PRAETOR_COMPRESSION:-6}" "$work/layer"
     add layer.v1.tar+gzip "$work/layer.gz"
     layers=$layers${layers:+,}$described blobs=$blobs${blobs:+,}\"$blob\"
 done

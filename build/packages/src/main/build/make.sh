@@ -2,6 +2,7 @@
 # make.sh DISTRIBUTION TARGET VERSION [MAVEN_GOALS]: builds the archives, Debian packages and container images with a
 # bundled Java runtime into TARGET, for x86-64 and arm64. arm64 needs a JDK 25 for that platform with a `jmods`
 # directory, either in PRAETOR_JDK_ARM64 or under /usr/lib/jvm. Without one, arm64 is skipped with a notice.
+# PRAETOR_COMPRESSION sets the gzip level of every package, from 1 to 9; the default is 6.
 set -e
 program=$1 target=$2 version=$3
 here=${0%/*}
@@ -12,7 +13,7 @@ say() {
 
 # Creates a reproducible archive.
 pack() {
-    tar -C "$1" --sort=name --mtime=2026-01-01T00:00:00Z --owner=0 --group=0 --numeric-owner -cf - "$2" | gzip -n >"$3"
+    tar -C "$1" --sort=name --mtime=2026-01-01T00:00:00Z --owner=0 --group=0 --numeric-owner -cf - "$2" | gzip -n "-${PRAETOR_COMPRESSION:-6}" >"$3"
     say "$3"
 }
 

@@ -6,7 +6,9 @@ jdk=$1 jmods=$2 runtime=$3
 
 # The JDK modules that Praetor and its libraries use. java.naming is needed for certificate revocation lists.
 modules=java.base,java.logging,java.naming,java.net.http,java.sql,jdk.jfr,jdk.management,jdk.unsupported
-"$jdk/bin/jlink" ${jmods:+--module-path "$jmods"} --add-modules "$modules" --no-header-files --no-man-pages --output "$runtime"
+# These tools exit before the optimizing compiler pays off.
+briefly=-J-XX:TieredStopAtLevel=1
+"$jdk/bin/jlink" $briefly -J-XX:+UseSerialGC ${jmods:+--module-path "$jmods"} --add-modules "$modules" --no-header-files --no-man-pages --output "$runtime"
 find "$runtime" -name '*.debuginfo' -delete
 # jlink copies the JDK's trust store, which Debian fills with the build machine's CAs. Praetor uses the system's CAs.
 # keytool cannot create an empty store directly.
@@ -14,7 +16,7 @@ store=$runtime/lib/security/cacerts
 rm -f "$store"
 for action in '-genkeypair -keyalg EC -dname CN=temporary -keypass changeit' -delete; do
     # shellcheck disable=SC2086
-    output=$("$jdk/bin/keytool" $action -alias temporary -keystore "$store" -storetype JKS -storepass changeit 2>&1) ||
+    output=$("$jdk/bin/keytool" $briefly $action -alias temporary -keystore "$store" -storetype JKS -storepass changeit 2>&1) ||
         { echo "$output" >&2 && exit 1; }
 done
 chmod 644 "$store"
