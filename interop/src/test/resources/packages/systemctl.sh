@@ -21,7 +21,8 @@ start() {
     env -i PATH="$PATH" PRAETOR_JAVA_OPTIONS="${PRAETOR_JAVA_OPTIONS-}" \
         setpriv --reuid "$user" --regid "$group" --init-groups $(setting ExecStart) >>/run/praetor.log 2>&1 &
     echo $! >/run/praetor.pid
-    until curl -s --noproxy '*' -o /dev/null http://127.0.0.1:8500/v1/status/leader; do
+    # Starting curl ten times a second would take a sixth of a core.
+    until bash -c ': </dev/tcp/127.0.0.1/8500' 2>/dev/null && curl -s --noproxy '*' -o /dev/null http://127.0.0.1:8500/v1/status/leader; do
         running || { cat /run/praetor.log; exit 1; }
         sleep 0.1
     done

@@ -141,7 +141,6 @@ public final class TestAgent implements AutoCloseable {
         try {
             Awaitility.await()
                     .atMost(START_TIMEOUT)
-                    .pollInterval(Duration.ofMillis(20))
                     .ignoreExceptions()
                     .until(() -> !process.isAlive()
                             || get("/v1/status/leader").body().contains(":")
