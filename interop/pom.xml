@@ -10,6 +10,7 @@
   <artifactId>praetor-interop</artifactId>
   <properties>
     <test.processes>5</test.processes>
+    <test.transcript.processes>2</test.transcript.processes>
     <test.chosen>false</test.chosen>
   </properties>
   <dependencies>
@@ -146,6 +147,18 @@
       <properties>
         <test.chosen>true</test.chosen>
         <test.excluded/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Every agent and command is a new process, so one class of the transcripts group keeps two cores busy. -->
+      <id>soak</id>
+      <activation>
+        <property>
+          <name>praetor.soak</name>
+        </property>
+      </activation>
+      <properties>
+        <test.transcript.processes>1</test.transcript.processes>
       </properties>
     </profile>
     <profile>
@@ -338,16 +351,19 @@
         <!-- The tests are grouped by how much CPU time they need and how well they tolerate other load. Each group is a stage of .ci/run. -->
         <executions>
           <execution>
-            <!-- These keep two cores busy on their own, and some of their steps have short deadlines. -->
+            <!-- These run most agents in warm JVMs and often wait, but some of their steps have short deadlines. -->
             <id>transcripts</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
             <configuration>
-              <forkCount>1</forkCount>
+              <forkCount>${test.transcript.processes}</forkCount>
               <skipITs>${test.chosen}</skipITs>
+              <!-- Starts the Go client's tests first, which take longest. -->
+              <runOrder>alphabetical</runOrder>
               <includes>
+                <include>**/GoApiSuiteTest.java</include>
                 <include>**/golden/*Test.java</include>
               </includes>
             </configuration>
@@ -377,10 +393,8 @@
             <configuration>
               <forkCount>2</forkCount>
               <skipITs>${test.chosen}</skipITs>
-              <!-- Starts the longest class first. -->
               <runOrder>alphabetical</runOrder>
               <includes>
-                <include>**/GoApiSuiteTest.java</include>
                 <include>**/fault/*Test.java</include>
                 <include>**/upgrade/*Test.java</include>
               </includes>

@@ -4,7 +4,7 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { EXECUTABLE } from './executable';
+import { EXECUTABLE, WARM_EXECUTABLE } from './executable';
 import { freePorts } from './ports';
 
 /** In milliseconds. */
@@ -29,6 +29,8 @@ export interface AgentOptions {
     readonly token?: string;
     /** Whether to open the gRPC TLS port, which peering needs. */
     readonly acceptsPeers?: boolean;
+    /** Whether the test kills or freezes this dev agent. An agent with `flags` always has its own process. */
+    readonly needsProcess?: boolean;
 }
 
 /** A packaged agent running as a separate process on free ports of 127.0.0.1. The test that starts it must stop it. */
@@ -72,20 +74,18 @@ export class Agent {
 
     /** Sends SIGKILL. The launcher execs the agent, so the signal reaches it directly. */
     async kill(): Promise<void> {
-        const agent = this.process;
-        if (agent !== undefined && agent.exitCode === null && agent.signalCode === null) {
-            agent.kill('SIGKILL');
-            await once(agent, 'exit');
-        }
+        this.requireProcess();
+        await this.end();
     }
 
     /** Freezes the process, as a long pause or a hung machine would, or lets it continue. */
     setFrozen(isFrozen: boolean): void {
+        this.requireProcess();
         this.process?.kill(isFrozen ? 'SIGSTOP' : 'SIGCONT');
     }
 
     async stop(): Promise<void> {
-        await this.kill();
+        await this.end();
         rmSync(this.folder, { recursive: true, force: true });
     }
 
@@ -114,6 +114,24 @@ export class Agent {
         return response;
     }
 
+    private get isWarm(): boolean {
+        return WARM_EXECUTABLE !== EXECUTABLE && this.options.flags === undefined && !this.options.needsProcess;
+    }
+
+    private requireProcess(): void {
+        if (this.isWarm) {
+            throw new Error(`Agent ${this.options.node} has no process of its own. Launch it with needsProcess.`);
+        }
+    }
+
+    private async end(): Promise<void> {
+        const agent = this.process;
+        if (agent !== undefined && agent.exitCode === null && agent.signalCode === null) {
+            agent.kill(this.isWarm ? 'SIGINT' : 'SIGKILL');
+            await once(agent, 'exit');
+        }
+    }
+
     private run(): void {
         const [http, server, lan, wan, grpcTls] = this.ports;
         const configuration = {
@@ -135,7 +153,7 @@ export class Agent {
         const { flags = ['-dev'], configuration: extra = '' } = this.options;
         const log = openSync(this.log, 'a');
         this.process = spawn(
-            EXECUTABLE,
+            this.isWarm ? WARM_EXECUTABLE : EXECUTABLE,
             [
                 'agent',
                 '-hcl',
@@ -162,7 +180,7 @@ export class Agent {
         while (!(await this.isReady())) {
             const isOver = this.process?.exitCode !== null || Date.now() > end;
             if (isOver) {
-                await this.kill();
+                await this.end();
                 throw new Error(`Agent ${this.options.node} failed to start:\n${readFileSync(this.log, 'utf8')}`);
             }
             await wait(50);

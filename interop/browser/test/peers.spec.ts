@@ -3,7 +3,7 @@ import { expect, test } from '../support/test';
 
 test('two clusters are peered, share a service and are separated', async ({ page, launch, watch }) => {
     const [east, west] = await Promise.all([
-        launch({ node: 'east', acceptsPeers: true }),
+        launch({ node: 'east', acceptsPeers: true, needsProcess: true }),
         launch({ node: 'west', acceptsPeers: true, configuration: 'datacenter = "dc2"' }),
     ]);
     await Promise.all([east.ready(), west.ready()]);

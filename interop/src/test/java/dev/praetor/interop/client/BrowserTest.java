@@ -3,9 +3,11 @@ package dev.praetor.interop.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Profile;
+import dev.praetor.interop.warm.WarmLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
@@ -35,7 +38,7 @@ class BrowserTest {
     private static final Path RESULTS = Executable.root().resolve("interop/target/browser");
 
     @TestFactory
-    Stream<DynamicTest> browserTestsPass()
+    Stream<DynamicTest> browserTestsPass(@TempDir Path scratch)
             throws IOException, InterruptedException, ParserConfigurationException, SAXException {
         Profile.require("browser");
         ExternalProgram.require("npm");
@@ -47,7 +50,11 @@ class BrowserTest {
         Path report = RESULTS.resolve("report.xml");
         Files.deleteIfExists(report);
         ExternalProgram.run(RESULTS, Map.of(), "npm", "ci", "--prefix", TESTS.toString());
-        String output = runTests();
+        ExternalProgram.require("python3");
+        String output;
+        try (WarmLauncher launcher = new WarmLauncher("praetor", scratch)) {
+            output = runTests(launcher);
+        }
         assertThat(report).as("the report of a run that printed:%n%s", output).exists();
         NodeList tests = DocumentBuilderFactory.newDefaultInstance()
                 .newDocumentBuilder()
@@ -61,13 +68,15 @@ class BrowserTest {
     }
 
     /** Returns the output of the run. The exit status adds nothing to the report. */
-    private static String runTests() throws IOException, InterruptedException {
+    private static String runTests(WarmLauncher launcher) throws IOException, InterruptedException {
         Path output = RESULTS.resolve("printed.txt");
         ProcessBuilder builder = new ProcessBuilder("npx", "playwright", "test", "--forbid-only")
                 .directory(TESTS.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().put("PRAETOR_EXECUTABLE", Executable.path());
+        builder.environment().put("PRAETOR_WARM_EXECUTABLE", launcher.path());
+        builder.environment().put("PRAETOR_SOAK", Boolean.toString(AgentEnvironment.SOAK));
         Process process = builder.start();
         boolean exited = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
         if (!exited) {

@@ -6,6 +6,7 @@ import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.agent.Profile;
+import dev.praetor.interop.warm.WarmLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs the test suite of Consul's Go API client against the packaged binary. See {@code interop/go-api-suite} for the
  * tests that run and the known failures. Takes several minutes, so it is skipped unless the {@code go-api-suite}
- * profile is active.
+ * profile is active. {@code -Dpraetor.go.tests=REGEX} selects tests by name.
  */
 @Tag("slow")
 class GoApiSuiteTest {
@@ -35,12 +36,20 @@ class GoApiSuiteTest {
         Profile.require("go-api-suite");
         ExternalProgram.require("go");
         ExternalProgram.require("bash");
+        ExternalProgram.require("python3");
+        try (WarmLauncher launcher = new WarmLauncher("consul", directory)) {
+            runSuite(launcher.path());
+        }
+    }
+
+    private void runSuite(String executable) throws IOException, InterruptedException {
         Path outputFile = directory.resolve("printed");
         ProcessBuilder builder = new ProcessBuilder(
-                        Executable.root().resolve("interop/go-api-suite/run").toString())
+                        Executable.root().resolve("interop/go-api-suite/run").toString(),
+                        System.getProperty("praetor.go.tests", ""))
                 .redirectErrorStream(true)
                 .redirectOutput(outputFile.toFile());
-        builder.environment().put("CONSUL", Executable.path());
+        builder.environment().put("CONSUL", executable);
         Process process = builder.start();
         boolean exited = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
         if (!exited) {

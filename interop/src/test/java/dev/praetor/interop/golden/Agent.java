@@ -1,5 +1,6 @@
 package dev.praetor.interop.golden;
 
+import dev.praetor.interop.warm.WarmAgents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A restartable agent in a scenario. Owned by {@link Agents}. */
@@ -20,40 +22,68 @@ final class Agent implements AutoCloseable {
     private final Path directory;
     private final AgentSettings settings;
     private final Map<String, String> environment;
-    private @Nullable Process process;
+    private final @Nullable WarmAgents pool;
+    private BooleanSupplier alive = () -> false;
+    private Runnable stop = () -> {};
 
-    /** Creates the agent without starting it. Its files go in {@code directory}. */
-    Agent(Path executable, Path directory, AgentSettings settings, Map<String, String> environment) {
+    /**
+     * Creates the agent without starting it. Its files go in {@code directory}.
+     *
+     * @param pool runs the agent, or {@code null} to start a process
+     */
+    Agent(
+            Path executable,
+            Path directory,
+            AgentSettings settings,
+            Map<String, String> environment,
+            @Nullable WarmAgents pool) {
+        this.pool = pool;
         this.executable = executable;
         this.directory = directory;
         this.settings = settings;
         this.environment = environment;
     }
 
-    /** Starts the process. If {@code ready} is set, waits until the agent has a leader and appears in the catalog. */
+    /** Starts the agent. If {@code ready} is set, waits until the agent has a leader and appears in the catalog. */
     void start(boolean ready) throws IOException, InterruptedException {
         Files.writeString(settings.file(), Json.write(settings.values()));
-        List<String> command = new ArrayList<>(List.of(executable.toString(), "agent"));
+        List<String> arguments = new ArrayList<>(List.of("agent"));
         if (!settings.persistent()) {
-            command.add("-dev");
+            arguments.add("-dev");
         }
-        command.addAll(List.of("-config-file", settings.file().toString()));
+        arguments.addAll(List.of("-config-file", settings.file().toString()));
+        if (pool == null) {
+            startProcess(arguments);
+        } else {
+            WarmAgents.Running running = pool.start(arguments, log());
+            alive = () -> !running.status().isDone();
+            stop = running::stop;
+        }
+        if (!ready) {
+            return;
+        }
+        try {
+            awaitReady();
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void startProcess(List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(executable.toString()));
+        command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().putAll(environment);
-        Process started = builder.start();
-        process = started;
-        if (!ready) {
-            return;
-        }
-        try {
-            awaitReady(started);
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            close();
-            throw e;
-        }
+        Process process = builder.start();
+        alive = process::isAlive;
+        stop = () -> process.destroyForcibly()
+                .onExit()
+                .orTimeout(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     private Path log() {
@@ -61,10 +91,11 @@ final class Agent implements AutoCloseable {
         return directory.resolve(settings.name().equals(Agents.FIRST) ? "log" : settings.name() + ".log");
     }
 
-    private void awaitReady(Process started) throws IOException, InterruptedException {
+    private void awaitReady() throws IOException, InterruptedException {
         long end = System.nanoTime() + START_NANOS;
         while (!isReady()) {
-            if (!started.isAlive() || System.nanoTime() > end) {
+            if (!alive.getAsBoolean() || System.nanoTime() > end) {
+                close();
                 throw new IOException("the agent " + settings.name() + " did not start:\n" + Files.readString(log()));
             }
             Thread.sleep(50);
@@ -98,27 +129,15 @@ final class Agent implements AutoCloseable {
         return token == null ? Map.of() : Map.of("X-Consul-Token", token);
     }
 
-    Path executable() {
-        return executable;
-    }
-
-    Path directory() {
-        return directory;
-    }
-
     int port(String name) {
         return Objects.requireNonNull(settings.ports().get(name), name);
     }
 
-    /** Kills the process. Idempotent. */
+    /** Kills the process, or stops a warm agent. Idempotent. */
     @Override
     public void close() {
-        Process running = process;
-        if (running != null) {
-            running.destroyForcibly()
-                    .onExit()
-                    .orTimeout(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .join();
-        }
+        Runnable once = stop;
+        stop = () -> {};
+        once.run();
     }
 }

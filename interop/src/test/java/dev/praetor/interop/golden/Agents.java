@@ -1,6 +1,7 @@
 package dev.praetor.interop.golden;
 
 import dev.praetor.build.Ports;
+import dev.praetor.interop.warm.WarmAgents;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -21,11 +22,22 @@ final class Agents implements AutoCloseable {
     private final Path directory;
     private final Map<String, String> environment;
     private final Transcript transcript;
+    private final @Nullable WarmAgents pool;
     private final Variables variables;
     private final Map<String, Agent> agents = new LinkedHashMap<>();
 
-    /** Creates an empty set of agents with {@code directory} as its private scratch directory. */
-    Agents(Path executable, Path directory, Map<String, String> environment, Transcript transcript) {
+    /**
+     * Creates an empty set of agents with {@code directory} as its private scratch directory.
+     *
+     * @param pool runs the agents, or {@code null} to start a process for each
+     */
+    Agents(
+            Path executable,
+            Path directory,
+            Map<String, String> environment,
+            Transcript transcript,
+            @Nullable WarmAgents pool) {
+        this.pool = pool;
         this.executable = executable;
         this.directory = directory;
         this.environment = environment;
@@ -54,7 +66,7 @@ final class Agents implements AutoCloseable {
             if (transcript.text().contains("retry_join_wan")) {
                 settings.extendWanSuspicion();
             }
-            agent = new Agent(executable, directory, settings, environment);
+            agent = new Agent(executable, directory, settings, environment, pool);
             agents.put(name, agent);
         }
         agent.start(ready);

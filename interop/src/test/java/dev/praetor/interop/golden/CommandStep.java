@@ -1,58 +1,37 @@
 package dev.praetor.interop.golden;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a CLI command against an agent and captures its exit code, standard output and standard error. */
 final class CommandStep {
 
-    private static final int TIMEOUT_SECONDS = 60;
-
     private final Agents agents;
+    private final Commands commands;
     private final Masks masks;
 
-    CommandStep(Agents agents, Masks masks) {
+    CommandStep(Agents agents, Commands commands, Masks masks) {
         this.agents = agents;
+        this.commands = commands;
         this.masks = masks;
     }
 
     Map<String, @Nullable Object> run(Map<String, @Nullable Object> step) throws IOException, InterruptedException {
-        Agent agent = agents.of(step);
-        List<String> command = new ArrayList<>();
-        command.add(agent.executable().toString());
-        command.addAll(HttpStep.strings(step.get("cli")));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).directory(agent.directory().toFile());
-        builder.environment().put("CONSUL_HTTP_ADDR", "127.0.0.1:" + agent.port("http"));
-        if (step.get("env") instanceof Map<?, ?> environment) {
-            environment.forEach((name, value) -> builder.environment().put((String) name, (String) value));
+        Map<String, String> environment = new HashMap<>();
+        environment.put("CONSUL_HTTP_ADDR", "127.0.0.1:" + agents.of(step).port("http"));
+        if (step.get("env") instanceof Map<?, ?> variables) {
+            variables.forEach((name, value) -> environment.put((String) name, (String) value));
         }
-        Process process = builder.start();
-        CompletableFuture<String> standardOutput = read(process, true);
-        CompletableFuture<String> standardError = read(process, false);
-        try (OutputStream input = process.getOutputStream()) {
-            input.write(((String) step.getOrDefault("stdin", "")).getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            // The command may exit without reading its input.
-        }
-        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-            throw new IOException("the command did not end: " + command);
-        }
-        String output = HelpShape.of(standardOutput.join());
-        String error = HelpShape.of(standardError.join());
+        Commands.Result result =
+                commands.run(HttpStep.strings(step.get("cli")), environment, (String) step.getOrDefault("stdin", ""));
+        String output = HelpShape.of(result.output());
+        String error = HelpShape.of(result.error());
         output = masks.commandOutput(output);
         error = masks.commandOutput(error);
         for (String pattern : HttpStep.strings(step.get("mask"))) {
@@ -64,20 +43,9 @@ final class CommandStep {
             output = Arrays.stream(output.split("\n", -1)).sorted().collect(Collectors.joining("\n"));
         }
         Map<String, @Nullable Object> actual = new LinkedHashMap<>();
-        actual.put("exit", BigDecimal.valueOf(process.exitValue()).stripTrailingZeros());
+        actual.put("exit", BigDecimal.valueOf(result.status()).stripTrailingZeros());
         actual.put("stdout", output);
         actual.put("stderr", error);
         return actual;
-    }
-
-    private static CompletableFuture<String> read(Process process, boolean output) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                byte[] bytes = (output ? process.getInputStream() : process.getErrorStream()).readAllBytes();
-                return new String(bytes, StandardCharsets.UTF_8).replace("\r\n", "\n");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
     }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Profile;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -23,19 +23,15 @@ import org.junit.jupiter.api.io.TempDir;
 final class GoldenOverRpcTest {
 
     @TestFactory
-    Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) {
+    Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) throws IOException {
         Profile.require("recorded");
         assumeTrue(System.getProperty("praetor.golden.executable") == null, "only Praetor has the msgpack test router");
-        return new Scenarios(scratch, GoldenOverRpcTest::environment)
+        return new Scenarios(scratch, Map.of("PRAETOR_TEST_ROUTER", "msgpack"), GoldenOverRpcTest::inProduction)
                 .tests(transcript -> !transcript.testsCli() && !transcript.hasSeveralAgents());
     }
 
-    /** The production JVM options double an agent's CPU time, so only one scenario in eight uses them. */
-    private static Map<String, String> environment(String scenario) {
-        Map<String, String> environment = new HashMap<>(Map.of("PRAETOR_TEST_ROUTER", "msgpack"));
-        if (Math.floorMod(scenario.hashCode() + Seed.VALUE, 8) == 0) {
-            environment.putAll(AgentEnvironment.PRODUCTION);
-        }
-        return environment;
+    /** A process with the production JVM options costs ten times as much as a warm agent, so few scenarios use one. */
+    private static boolean inProduction(String scenario) {
+        return Math.floorMod(scenario.hashCode() + Seed.VALUE, AgentEnvironment.SOAK ? 8 : 16) == 0;
     }
 }

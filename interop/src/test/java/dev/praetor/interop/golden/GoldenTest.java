@@ -1,5 +1,6 @@
 package dev.praetor.interop.golden;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class GoldenTest {
 
     @TestFactory
-    Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) {
-        return new Scenarios(scratch, _ -> Map.of())
+    Stream<DynamicTest> matchesRecordedResponses(@TempDir Path scratch) throws IOException {
+        return new Scenarios(scratch, Map.of(), _ -> false)
                 .tests(transcript -> Scenarios.areSelected() || !transcript.isSlow());
     }
 }

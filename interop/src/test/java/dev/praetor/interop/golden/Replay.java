@@ -38,12 +38,12 @@ final class Replay {
     private final CommandStep commandStep;
     private final DnsStep dnsStep;
 
-    Replay(Agents agents, ListedSteps listed, boolean checksOpenApi) {
+    Replay(Agents agents, Commands commands, ListedSteps listed, boolean checksOpenApi) {
         this.agents = agents;
         this.listed = listed;
         Masks masks = new Masks(agents.variables().ports(), agents.directory().toString());
         this.httpStep = new HttpStep(agents, masks, checksOpenApi);
-        this.commandStep = new CommandStep(agents, masks);
+        this.commandStep = new CommandStep(agents, commands, masks);
         this.dnsStep = new DnsStep(agents, masks);
     }
 

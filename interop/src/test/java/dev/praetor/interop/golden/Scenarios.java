@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.warm.WarmAgents;
+import dev.praetor.interop.warm.WarmJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,21 +17,23 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
  * Turns the recorded scenarios into tests, each with its own agents. Several run concurrently because they mostly wait.
+ * Most agents and commands run in {@linkplain WarmJvm warm JVMs}.
  *
  * @param scratch the directory for the agents' files
- * @param environment returns extra environment variables for the agents of a scenario
+ * @param environment extra environment variables for the agents
+ * @param inProduction selects the scenarios whose agents are processes with the JVM options that users run with
  */
-record Scenarios(Path scratch, Function<String, Map<String, String>> environment) {
+record Scenarios(Path scratch, Map<String, String> environment, Predicate<String> inProduction) {
 
     private static final String SELECTION = "praetor.golden.scenarios";
-    private static final int PARALLELISM = 4;
+    private static final int PARALLELISM = WarmJvm.isAllowed() ? 6 : 4;
+    private static final String OTHER_EXECUTABLE = "praetor.golden.executable";
 
     /** Only server rebalancing, which runs every two to three minutes, marks a datacenter as unreachable. */
     private static final String WAITS_FOR_REBALANCING = "wan-dc-unreachable";
@@ -215,14 +219,16 @@ record Scenarios(Path scratch, Function<String, Map<String, String>> environment
      * Returns a test for each wanted scenario, which waits for that scenario's replay. Closing the stream cancels any
      * replays that are still running.
      */
-    Stream<DynamicTest> tests(Predicate<Transcript> filter) {
+    Stream<DynamicTest> tests(Predicate<Transcript> filter) throws IOException {
+        Path poolDirectory = Files.createDirectory(scratch.resolve("warm"));
+        WarmAgents pool = new WarmAgents(linkIn(poolDirectory), environment, poolDirectory);
         String selection = System.getProperty(SELECTION);
         ExecutorService replays = Executors.newFixedThreadPool(PARALLELISM);
         List<DynamicTest> tests = (selection == null ? SCENARIOS.stream() : Arrays.stream(selection.split(",")))
                 .map(Transcript::read)
                 .filter(filter)
                 .map(transcript -> {
-                    Future<List<String>> problems = replays.submit(() -> replay(transcript));
+                    Future<List<String>> problems = replays.submit(() -> replay(transcript, pool));
                     return DynamicTest.dynamicTest(
                             transcript.name(),
                             () -> assertThat(problems.get())
@@ -231,27 +237,31 @@ record Scenarios(Path scratch, Function<String, Map<String, String>> environment
                 })
                 .toList();
         replays.shutdown();
-        return tests.stream().onClose(replays::shutdownNow);
+        return tests.stream().onClose(replays::shutdownNow).onClose(pool::close);
     }
 
     /** Replays a scenario and returns the mismatches. */
-    private List<String> replay(Transcript transcript) throws IOException, InterruptedException {
+    private List<String> replay(Transcript transcript, WarmAgents pool) throws IOException, InterruptedException {
         String name = transcript.name();
-        String executable = System.getProperty("praetor.golden.executable");
-        ListedSteps listed = executable == null ? ListedSteps.forPraetor() : ListedSteps.forOtherBinary();
+        boolean isPraetor = System.getProperty(OTHER_EXECUTABLE) == null;
+        ListedSteps listed = isPraetor ? ListedSteps.forPraetor() : ListedSteps.forOtherBinary();
         Path directory = Files.createDirectory(scratch.resolve(name));
-        // Under the name "consul", the output must match Consul's.
-        Path binary = Files.createSymbolicLink(
-                Files.createDirectory(scratch.resolve(name + "-bin")).resolve("consul"),
-                Path.of(executable == null ? Executable.path() : executable).toAbsolutePath());
+        Path binDirectory = Files.createDirectory(scratch.resolve(name + "-bin"));
+        Path binary = linkIn(binDirectory);
         List<String> problems = new ArrayList<>();
-        Map<String, String> variables = new HashMap<>(environment.apply(name));
+        Map<String, String> variables = new HashMap<>(environment);
+        if (inProduction.test(name)) {
+            variables.putAll(AgentEnvironment.PRODUCTION);
+        }
         if (name.equals(WAITS_FOR_REBALANCING)) {
             variables.putAll(AgentEnvironment.SHORT_INTERVALS);
         }
-        try (Agents agents = new Agents(binary, directory, variables, transcript)) {
+        boolean warm = isPraetor && WarmJvm.isAllowed();
+        boolean usesPool = warm && variables.equals(environment) && !transcript.killsAnAgent();
+        try (Agents agents = new Agents(binary, directory, variables, transcript, usesPool ? pool : null);
+                Commands commands = new Commands(binary, directory, binDirectory, warm)) {
             agents.start(Agents.FIRST, transcript.config(), true);
-            for (Replay.Outcome outcome : new Replay(agents, listed, executable == null).run(transcript)) {
+            for (Replay.Outcome outcome : new Replay(agents, commands, listed, isPraetor).run(transcript)) {
                 ListedSteps.Divergence known = listed.divergence(outcome.key());
                 if (known == null) {
                     outcome.differences().forEach(difference -> problems.add(outcome.label() + "\n" + difference));
@@ -265,6 +275,13 @@ record Scenarios(Path scratch, Function<String, Map<String, String>> environment
             }
         }
         return problems;
+    }
+
+    /** Under the name "consul", the output must match Consul's. */
+    private static Path linkIn(Path directory) throws IOException {
+        return Files.createSymbolicLink(
+                directory.resolve("consul"),
+                Path.of(System.getProperty(OTHER_EXECUTABLE, Executable.path())).toAbsolutePath());
     }
 
     /** Returns whether a system property selects the scenarios to replay. */

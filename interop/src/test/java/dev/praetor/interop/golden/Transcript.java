@@ -38,12 +38,17 @@ record Transcript(String name, @Nullable Object config, List<Map<String, @Nullab
         return steps.stream().anyMatch(step -> step.containsKey("start"));
     }
 
+    /** Returns whether a step kills an agent. */
+    boolean killsAnAgent() {
+        return steps.stream().anyMatch(step -> step.containsKey("stop"));
+    }
+
     /** Returns whether a step wakes a blocking query. The replay detects parked queries through Prometheus metrics. */
     boolean wakesBlockingQueries() {
         return steps.stream().anyMatch(step -> step.containsKey("meanwhile"));
     }
 
-    /** Returns whether most steps are CLI commands. Each command starts a JVM. */
+    /** Returns whether most steps are CLI commands. */
     boolean testsCli() {
         return steps.stream().filter(step -> step.containsKey("cli")).count() * 2 > steps.size();
     }
