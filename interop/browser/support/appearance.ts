@@ -7,23 +7,30 @@ import { RESULTS } from './directories';
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 const WIDTHS = { computer: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } } as const;
-const COLOR_SCHEMES = ['light', 'dark'] as const;
+
+/** Each variant, or with PRAETOR_SOAK=false, a sample that has both widths and both color schemes. */
+const VARIANTS = (
+    [
+        { device: 'computer', colorScheme: 'light', inSample: true },
+        { device: 'computer', colorScheme: 'dark', inSample: false },
+        { device: 'phone', colorScheme: 'light', inSample: false },
+        { device: 'phone', colorScheme: 'dark', inSample: true },
+    ] as const
+).filter(({ inSample }) => inSample || process.env.PRAETOR_SOAK !== 'false');
 
 /**
- * Checks the open page in four variants: desktop and phone, light and dark. Each must fit the viewport width and have
+ * Checks the open page in each variant: desktop and phone, light and dark. Each must fit the viewport width and have
  * no serious axe-core violations. Failures are soft, so the test continues. Saves screenshots to
  * `interop/target/browser/pictures`.
  */
 export async function checkAppearance(page: Page, name: string): Promise<void> {
     const problems: string[] = [];
-    for (const [device, size] of Object.entries(WIDTHS)) {
-        await page.setViewportSize(size);
-        for (const colorScheme of COLOR_SCHEMES) {
-            await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-            await page.screenshot({ path: `${RESULTS}/pictures/${name}-${device}-${colorScheme}.png` });
-            const found = [...(await axeViolations(page)), ...(await overflowingElements(page))];
-            problems.push(...found.map((problem) => `${device}, ${colorScheme}: ${problem}`));
-        }
+    for (const { device, colorScheme } of VARIANTS) {
+        await page.setViewportSize(WIDTHS[device]);
+        await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+        await page.screenshot({ path: `${RESULTS}/pictures/${name}-${device}-${colorScheme}.png` });
+        const found = [...(await axeViolations(page)), ...(await overflowingElements(page))];
+        problems.push(...found.map((problem) => `${device}, ${colorScheme}: ${problem}`));
     }
     expect.soft(problems, `${name}: no serious axe-core violations or horizontal overflow`).toEqual([]);
 }
@@ -44,16 +51,18 @@ async function axeViolations(page: Page): Promise<readonly string[]> {
     if (!(await page.evaluate(() => 'axe' in window))) {
         await page.evaluate(AXE);
     }
-    const { violations } = await page.evaluate((options) => {
+    // The other results are large, and slow to transfer.
+    const violations = await page.evaluate(async (options) => {
         const { axe } = window as unknown as { axe: { run(options: RunOptions): Promise<AxeResults> } };
-        return axe.run(options);
+        return (await axe.run(options)).violations;
     }, RUN);
     return violations
         .filter(({ impact }) => impact === 'serious' || impact === 'critical')
         .flatMap(({ id, help, nodes }) => nodes.map(({ html }) => `${id} (${help}): ${html.slice(0, 200)}`));
 }
 
-const RUN: RunOptions = { resultTypes: ['violations'] };
+/** The `region` rule examines every element, and its violations are never serious. */
+const RUN: RunOptions = { resultTypes: ['violations'], rules: { region: { enabled: false } } };
 
 /** Returns the elements that cause horizontal scrolling. */
 async function overflowingElements(page: Page): Promise<readonly string[]> {

@@ -1,5 +1,6 @@
 package dev.praetor.interop.fault;
 
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.nemesis.FaultContext;
@@ -40,7 +41,7 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
         SplittableRandom random = new SplittableRandom(seed);
         Tally faults = new Tally();
         List<Duration> recoveries = new ArrayList<>();
-        try (Cluster cluster = Cluster.start(layout.inProduction().with("agentless { agent_api = true }"), directory);
+        try (Cluster cluster = Cluster.start(withJvmOptions().with("agentless { agent_api = true }"), directory);
                 Workload workload = Workload.start(cluster, random.split());
                 TimelineWorkload timeline =
                         layout.servers() > 1 ? TimelineWorkload.start(cluster, random.split()) : null) {
@@ -73,6 +74,11 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
             report(checkResult, faults, recoveries);
             return new Result(checkResult, timelineViolations, faults);
         }
+    }
+
+    /** The optimizing compiler doubles the cost of every restart, so by default only the longest run uses it. */
+    private Layout withJvmOptions() {
+        return AgentEnvironment.SOAK || layout.servers() == 3 && layout.network() ? layout.inProduction() : layout;
     }
 
     private static void print(long started, String message) {
