@@ -7,16 +7,28 @@ import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Caches catalog responses from other servers. The same response arrives repeatedly while nothing changes, so it is
- * decoded once and stored with its client encodings. Thread-safe.
+ * stored in decoded form, with its client encodings. Thread-safe.
+ *
+ * <p>A response is stored only after it has arrived several times. Most never do: the service changes first, or a
+ * follower's response differs in its time of last contact. Storing those would fill the old generation with garbage.
  */
 final class DecodedResponseCache {
 
     /** Counts wire bytes; the cached objects take several times as much. */
     private static final int MAX_BYTES = 4 * 1024 * 1024;
+
+    /** The number of times that a response must arrive before it is stored. */
+    static final int POPULAR_ARRIVALS = 8;
+
+    private static final int COUNTERS = 4096;
+
+    /** Each slot has a response's hash in its upper half, and the number of its arrivals in the lower. */
+    private final AtomicLongArray arrivals = new AtomicLongArray(COUNTERS);
 
     private final BoundedCache<Received, RpcResponse<?>> replies = new BoundedCache<>(Integer.MAX_VALUE, MAX_BYTES);
 
@@ -57,8 +69,16 @@ final class DecodedResponseCache {
             return cached;
         }
         RpcResponse<R> created = new RpcResponse<>(CallBodies.decode(body, method.replyCodec()), new CachedEncodings());
-        replies.put(received, created, body.length);
+        if (countArrival(received.hash()) >= POPULAR_ARRIVALS) {
+            replies.put(received, created, body.length);
+        }
         return created;
+    }
+
+    /** Returns the number of arrivals so far. It starts again when another response takes the slot. */
+    private int countArrival(int hash) {
+        return (int) arrivals.updateAndGet(
+                Math.floorMod(hash, COUNTERS), slot -> (int) (slot >> 32) == hash ? slot + 1 : ((long) hash << 32) + 1);
     }
 
     /** The cast is safe because the method in the key determines the response type. */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A repeated response is decoded and encoded only once. */
+/** A response that keeps arriving is no longer decoded and encoded. */
 class DecodedResponseCacheTest {
 
     private final DecodedResponseCache replies = new DecodedResponseCache();
@@ -29,9 +29,27 @@ class DecodedResponseCacheTest {
         return replies.read(CatalogMethods.LIST_SERVICES, body(service, index));
     }
 
+    private RpcResponse<IndexedServices> readUntilStored(String service, long index) {
+        for (int arrivals = 1; arrivals < DecodedResponseCache.POPULAR_ARRIVALS; arrivals++) {
+            read(service, index);
+        }
+        return read(service, index);
+    }
+
+    @Test
+    void doesNotStoreARareResponse() {
+        RpcResponse<IndexedServices> previous = read("web", 7);
+        for (int arrivals = 1; arrivals < DecodedResponseCache.POPULAR_ARRIVALS; arrivals++) {
+            RpcResponse<IndexedServices> next = read("web", 7);
+            assertThat(next).isNotSameAs(previous);
+            assertThat(next.value()).isEqualTo(previous.value());
+            previous = next;
+        }
+    }
+
     @Test
     void identicalBytesShareResponseAndEncodings() {
-        RpcResponse<IndexedServices> first = read("web", 7);
+        RpcResponse<IndexedServices> first = readUntilStored("web", 7);
         byte[] json = first.encodings().get("json", () -> new byte[] {1});
         RpcResponse<IndexedServices> second = read("web", 7);
         assertThat(second).isSameAs(first);
@@ -40,20 +58,20 @@ class DecodedResponseCacheTest {
 
     @Test
     void differentBytesAreDecodedSeparately() {
-        read("web", 7);
+        readUntilStored("web", 7);
         assertThat(read("web", 8).value().meta().index()).isEqualTo(8);
         assertThat(read("api", 7).value().services()).isEqualTo(Map.of("api", List.of("v1")));
     }
 
     @Test
     void evictsOldResponses() {
-        RpcResponse<IndexedServices> first = read("web", 7);
+        RpcResponse<IndexedServices> first = readUntilStored("web", 7);
         for (int number = 0; number < 100; number++) {
-            read("x".repeat(100_000) + number, 7);
+            readUntilStored("x".repeat(100_000) + number, 7);
         }
-        assertThat(read("web", 7))
-                .isNotSameAs(first)
-                .isEqualTo(new RpcResponse<>(first.value(), read("web", 7).encodings()));
+        RpcResponse<IndexedServices> again = read("web", 7);
+        assertThat(again).isNotSameAs(first);
+        assertThat(again.value()).isEqualTo(first.value());
     }
 
     @Test

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +26,7 @@ final class KnownInstances {
     /** How many different filters have shared responses. */
     private static final int MAX_SHARED = 16;
 
-    /** The estimated size in bytes of a response or an encoding, without its content. */
+    /** The estimated size in bytes of a response, without its content. */
     private static final int ENTRY_OVERHEAD = 512;
 
     private final @Unsigned long index;
@@ -101,7 +100,7 @@ final class KnownInstances {
                         && charge(ENTRY_OVERHEAD
                                 + filterBytes
                                 + (long) Long.BYTES * instances.instances().size())
-                ? responses.computeIfAbsent(matching, key -> create(key, new ChargedEncodings()))
+                ? responses.computeIfAbsent(matching, key -> create(key, new ViewEncodings(this::charge)))
                 : create(matching, Encodings.NONE);
     }
 
@@ -129,37 +128,5 @@ final class KnownInstances {
         }
         memory.release(charged);
         charged = 0;
-    }
-
-    /**
-     * Keeps the encodings of one response that fit into the budget. Writers hold this object's lock, so concurrent
-     * readers encode once.
-     */
-    private final class ChargedEncodings implements Encodings {
-
-        private final Map<Object, byte[]> byFormat = new ConcurrentHashMap<>();
-
-        @Override
-        public byte[] get(Object format, Supplier<byte[]> encoder) {
-            byte[] cached = byFormat.get(format);
-            return cached == null ? encode(format, encoder) : cached;
-        }
-
-        private synchronized byte[] encode(Object format, Supplier<byte[]> encoder) {
-            byte[] cached = byFormat.get(format);
-            if (cached != null) {
-                return cached;
-            }
-            byte[] encoded = encoder.get();
-            if (charge(ENTRY_OVERHEAD + (long) encoded.length)) {
-                byFormat.put(format, encoded);
-            }
-            return encoded;
-        }
-
-        @Override
-        public boolean contains(Object format) {
-            return byFormat.containsKey(format);
-        }
     }
 }
