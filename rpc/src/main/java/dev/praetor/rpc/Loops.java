@@ -45,13 +45,8 @@ public final class Loops implements AutoCloseable {
         return new Loops(new SleepingEventLoopGroup(threads, "rpc", handlers), epoll, true);
     }
 
-    /**
-     * Wraps shared loops, such as those of the HTTP API. A call made on one of them stays on it, which saves two thread
-     * handoffs. They are not shut down by {@link #close}.
-     *
-     * @param epoll whether they use the native transport
-     */
-    public static Loops shared(EventLoopGroup group, boolean epoll) {
+    /** Returns the same loops for another user, whose {@link #close} does not shut them down. */
+    public Loops borrow() {
         return new Loops(group, epoll, false);
     }
 

@@ -17,6 +17,7 @@ import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.protocol.Router;
+import dev.praetor.rpc.Loops;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The services that all features of an agent share. Thread-safe, except for {@link #lifecycle} and {@link #routes}. */
 final class AgentContext {
+
+    /** On a larger machine, a client agent's HTTP API may need more than one core. */
+    private static final int MAX_CORES_FOR_ONE_LOOP = 4;
 
     /** The startup configuration; see {@link #current()} for reloadable settings. */
     final RuntimeConfig config;
@@ -44,6 +48,12 @@ final class AgentContext {
 
     /** Counts RPCs and holds them until the core has started. {@link ServerCore#routers} lists the whole chain. */
     final Router router;
+
+    /**
+     * The only event loop for HTTP, gRPC and RPC on a client agent with few cores, so that a forwarded request wakes no
+     * second thread. Null if the HTTP API and the core each create their own loops.
+     */
+    final @Nullable Loops sharedLoop;
 
     final Routes routes = new Routes();
     final LocalState localState = new LocalState();
@@ -66,6 +76,11 @@ final class AgentContext {
         timers = host.time().timers();
         blocking = host.blocking();
         metrics = MetricsFactory.install(config, host.time(), lifecycle);
+        boolean fewCores = Runtime.getRuntime().availableProcessors() <= MAX_CORES_FOR_ONE_LOOP;
+        sharedLoop = !config.node().server() && fewCores ? Loops.create(1) : null;
+        if (sharedLoop != null) {
+            lifecycle.onStop(Stop.RUNTIME, sharedLoop::close);
+        }
         lifecycle.onStop(Stop.RUNTIME, timers::close);
         lifecycle.onStop(Stop.RUNTIME, blocking::shutdownNow);
         access = AccessControl.install(config, metrics, lifecycle);
@@ -105,6 +120,11 @@ final class AgentContext {
                 config.node().taggedAddresses(),
                 metadata,
                 config.node().locality());
+    }
+
+    /** Returns the event loops for a client agent's connections to servers. The caller closes them. */
+    Loops clientLoops() {
+        return sharedLoop == null ? Loops.create(Runtime.getRuntime().availableProcessors()) : sharedLoop.borrow();
     }
 
     /** Returns the gossip pools, which open before the core starts. */

@@ -68,7 +68,7 @@ record ClientCore(
         RuntimeConfig config = agent.config;
         TransportSecurity security = agent.tls.internal();
         Time time = agent.host.time();
-        Loops loops = Loops.create(Runtime.getRuntime().availableProcessors());
+        Loops loops = agent.clientLoops();
         Dialer dialer =
                 new Dialer(loops, security, GoAddress.of(config.network().bind()));
         ConnectionPool connectionPool = new ConnectionPool(dialer, PoolSettings.CLIENT);

@@ -56,8 +56,9 @@ final class HttpListeners {
         AuditLog audit = new AuditLog(agent.permissions, agent.tokens::ofRequests, agent.metrics, agent.clock);
         agent.lifecycle.onStart(Start.LISTEN, () -> audit.open(agent.config.settings()));
         agent.lifecycle.onStop(Stop.AUDIT, audit::close);
+        EventLoopGroup shared = agent.sharedLoop == null ? null : agent.sharedLoop.group();
         HttpServer server =
-                new HttpServer(agent.routes, settings, new HttpTelemetry(agent.metrics), audit, agent.clock);
+                new HttpServer(agent.routes, settings, new HttpTelemetry(agent.metrics), audit, agent.clock, shared);
         HttpListeners listeners = new HttpListeners(server, agent.config, agent.tls::https);
         agent.lifecycle.onStart(Start.LISTEN, () -> listeners.open(agent.config.network()));
         agent.lifecycle.onStop(Stop.LISTEN, server::stopListening);

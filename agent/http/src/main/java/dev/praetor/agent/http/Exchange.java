@@ -19,8 +19,12 @@ final class Exchange implements Consumer<Outcome<Response>> {
     private final HttpRequest request;
     private final long startNanos = System.nanoTime();
 
-    /** Whether the handler used another thread. Its large result may be ready before the handler returns. */
-    private boolean handedOff;
+    /**
+     * Whether a result that arrives on the loop now was built there, and so is small. That ends when the handler uses
+     * another thread, whose large result may be ready before the handler returns. It also ends when the handler
+     * returns, because a server's response of any size may then arrive on the same loop.
+     */
+    private boolean inline = true;
 
     private @Nullable Reply<Response> reply;
     private @Nullable EncodedResponse response;
@@ -38,7 +42,8 @@ final class Exchange implements Consumer<Outcome<Response>> {
     }
 
     void start() {
-        HandOff.observe(this::invoke, () -> handedOff = true);
+        HandOff.observe(this::invoke, () -> inline = false);
+        inline = false;
     }
 
     private void invoke() {
@@ -58,7 +63,7 @@ final class Exchange implements Consumer<Outcome<Response>> {
 
     @Override
     public void accept(Outcome<Response> outcome) {
-        if (Workers.isNeeded() && dispatcher.isSlowToEncode(request, outcome, loop.isCurrent() && !handedOff)) {
+        if (Workers.isNeeded() && dispatcher.isSlowToEncode(request, outcome, loop.isCurrent() && inline)) {
             workers.execute(() -> finish(outcome));
         } else {
             finish(outcome);

@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP API's listeners and event loops, one loop per core. Serves plain HTTP and TLS on TCP addresses and Unix
- * sockets, and HTTP/2 where TLS negotiates it. All routes must be registered before the server is created.
+ * The HTTP API's listeners and event loops, by default one loop per core. Serves plain HTTP and TLS on TCP addresses and
+ * Unix sockets, and HTTP/2 where TLS negotiates it. All routes must be registered before the server is created.
  */
 public final class HttpServer implements AutoCloseable {
     /**
@@ -53,6 +53,7 @@ public final class HttpServer implements AutoCloseable {
 
     private final HttpServerContext serverContext;
     private final EventLoopGroup group;
+    private final boolean ownsLoops;
     private final Map<EventLoop, LoopContext> loops = new HashMap<>();
     private final ListeningSockets listeners;
     private final Semaphore lingerPermits = new Semaphore(MAX_REJECTED);
@@ -62,18 +63,30 @@ public final class HttpServer implements AutoCloseable {
 
     /** Creates a server with no request observer and the system clock. */
     public HttpServer(Routes routes, LiveSettings settings) {
-        this(routes, settings, RequestObserver.NONE, RequestAuditor.NONE, Clock.SYSTEM);
+        this(routes, settings, RequestObserver.NONE, RequestAuditor.NONE, Clock.SYSTEM, null);
     }
 
+    /**
+     * Creates a server that is not listening yet.
+     *
+     * @param shared event loops that the caller closes after this server, or {@code null} for the server's own. They
+     *     must use epoll if it is available
+     */
     public HttpServer(
-            Routes routes, LiveSettings settings, RequestObserver observer, RequestAuditor auditor, Clock clock) {
+            Routes routes,
+            LiveSettings settings,
+            RequestObserver observer,
+            RequestAuditor auditor,
+            Clock clock,
+            @Nullable EventLoopGroup shared) {
         this(
                 routes,
                 settings,
                 observer,
                 auditor,
                 clock,
-                Runtime.getRuntime().availableProcessors(),
+                shared == null ? newLoops(Runtime.getRuntime().availableProcessors()) : shared,
+                shared == null,
                 BodyMemory.ofProcess());
     }
 
@@ -85,10 +98,22 @@ public final class HttpServer implements AutoCloseable {
             Clock clock,
             int threads,
             BodyMemory memory) {
+        this(routes, settings, observer, auditor, clock, newLoops(threads), true, memory);
+    }
+
+    private HttpServer(
+            Routes routes,
+            LiveSettings settings,
+            RequestObserver observer,
+            RequestAuditor auditor,
+            Clock clock,
+            EventLoopGroup group,
+            boolean ownsLoops,
+            BodyMemory memory) {
+        this.group = group;
+        this.ownsLoops = ownsLoops;
         serverContext =
                 HttpServerContext.of(new Dispatcher(routes, settings, observer), settings, memory, auditor, clock);
-        IoHandlerFactory handlers = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        group = new SleepingEventLoopGroup(threads, "http", handlers);
         listeners = new ListeningSockets(group);
         for (EventExecutor executor : group) {
             EventLoop loop = (EventLoop) executor;
@@ -96,7 +121,12 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** Returns the event loops, for listeners of other protocols. They shut down with this server. */
+    private static EventLoopGroup newLoops(int threads) {
+        IoHandlerFactory handlers = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        return new SleepingEventLoopGroup(threads, "http", handlers);
+    }
+
+    /** Returns the event loops, for listeners of other protocols, which must be closed before this server. */
     public EventLoopGroup loops() {
         return group;
     }
@@ -157,15 +187,17 @@ public final class HttpServer implements AutoCloseable {
         connections.forEach(each -> each.pipeline().fireUserEventTriggered(Http2Gate.Event.SHUTDOWN));
     }
 
-    /** Closes the listeners, all connections and the event loops. Pending requests are canceled. */
+    /** Closes the listeners, all connections and the server's own event loops. Pending requests are canceled. */
     @Override
     public void close() {
         listeners.close().awaitUninterruptibly();
         // A loop may shut down before it closes its connections, which would leave their clients waiting forever.
         connections.close().awaitUninterruptibly(CLOSE_MILLIS);
-        group.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+        if (ownsLoops) {
+            group.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
+        }
         serverContext.workers().close();
-        loops.values().forEach(loop -> loop.sharedBody().release());
+        loops.values().forEach(LoopContext::release);
     }
 
     /** Sets up each accepted channel, or rejects a client that is over its connection limit. */

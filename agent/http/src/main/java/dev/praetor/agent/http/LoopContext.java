@@ -3,6 +3,7 @@ package dev.praetor.agent.http;
 import io.netty.channel.EventLoop;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -36,6 +37,15 @@ final class LoopContext {
 
     SharedBody sharedBody() {
         return sharedBody;
+    }
+
+    /** Frees the shared body. Thread-safe. */
+    void release() {
+        try {
+            loop.execute(sharedBody::release);
+        } catch (RejectedExecutionException shutDown) {
+            sharedBody.release();
+        }
     }
 
     boolean isCurrent() {
