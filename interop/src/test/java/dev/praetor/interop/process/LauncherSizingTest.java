@@ -193,6 +193,15 @@ final class LauncherSizingTest {
     }
 
     @Test
+    void tunesAClientAgentOnlyIfItHasRoom() throws IOException {
+        String[] tuning = {"-XX:CompileThresholdScaling=0.2 ", "-XX:NewRatio=4 "};
+        assertThat(launch("", "agent")).contains(tuning).contains("-XX:-AOTReplayTraining ");
+        assertThat(launch("-Xmn64m", "agent")).doesNotContain("NewRatio");
+        write("cgroup/memory.max", Long.toString(100 << 20));
+        assertThat(launch("", "agent")).doesNotContain(tuning);
+    }
+
+    @Test
     void regionsHoldSeveralValuesOfTheMaximumSize() {
         assertThat(launch("-Xmx512m", "agent -server")).contains("-XX:G1HeapRegionSize=4m ");
         assertThat(launch("-Xmx16g", "agent -server")).doesNotContain("G1HeapRegionSize");

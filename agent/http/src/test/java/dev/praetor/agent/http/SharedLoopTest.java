@@ -48,12 +48,14 @@ class SharedLoopTest {
 
     /** Returns a response of unknown size that names the thread that encodes it. */
     private static Response encodingThread() {
-        return Response.json(Encodings.NONE, "name", out -> out.string(Thread.currentThread().getName()));
+        return Response.json(
+                Encodings.NONE, "name", out -> out.string(Thread.currentThread().getName()));
     }
 
     private String get(String path) throws IOException {
         try (RawClient client = new RawClient(address)) {
-            return client.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").readResponse();
+            return client.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n")
+                    .readResponse();
         }
     }
 

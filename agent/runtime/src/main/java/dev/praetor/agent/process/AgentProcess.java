@@ -225,8 +225,7 @@ public final class AgentProcess {
                 FatalExit.of(shutdown, halt),
                 LogSystem.current());
         Signals signals = Signals.install(config.settings(), shutdown, reloads::onSignal);
-        boolean mayPause = !config.node().server() || config.node().devMode();
-        try (HeapGuard _ = HeapGuard.start(mayPause, halt)) {
+        try (HeapGuard _ = HeapGuard.start(config.node(), halt)) {
             StartRules.check(config);
             PidFile pidFile = PidFile.write(config.get(NodeKeys.PID_FILE));
             Agent agent = Agent.start(config, nodeId, tls, host);

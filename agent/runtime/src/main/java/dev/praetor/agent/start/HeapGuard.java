@@ -1,6 +1,7 @@
 package dev.praetor.agent.start;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.praetor.agent.config.NodeConfig;
 import dev.praetor.base.memory.HeapShare;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -35,14 +36,15 @@ public final class HeapGuard implements AutoCloseable {
     /**
      * Starts monitoring.
      *
-     * @param mayPause whether a full collection is acceptable; on a Raft server it could cause an election
      * @param halt terminates the process immediately, with the given reason
      */
-    public static HeapGuard start(boolean mayPause, Consumer<String> halt) {
-        return new HeapGuard(Thread.ofPlatform().daemon().name("heap").start(() -> monitor(mayPause, halt)));
+    public static HeapGuard start(NodeConfig node, Consumer<String> halt) {
+        return new HeapGuard(Thread.ofPlatform().daemon().name("heap").start(() -> monitor(node, halt)));
     }
 
-    private static void monitor(boolean mayPause, Consumer<String> halt) {
+    private static void monitor(NodeConfig node, Consumer<String> halt) {
+        // On a Raft server, a full collection could cause an election.
+        boolean mayPause = !node.server() || node.devMode();
         HeapRule rule = new HeapRule();
         HeapWatch watch = new HeapWatch(millis());
         while (true) {
@@ -51,8 +53,11 @@ public final class HeapGuard implements AutoCloseable {
             } catch (InterruptedException closed) {
                 return;
             }
-            if (rule.isDue(used()) && (mayPause || collectsConcurrently())) {
+            long now = millis();
+            boolean due = rule.isDue(used()) || (!node.server() && rule.isDueEarly(used(), now));
+            if (due && (mayPause || collectsConcurrently())) {
                 System.gc();
+                rule.paused(now, millis());
                 rule.collected(used());
             }
             evaluate(watch, halt);

@@ -31,6 +31,27 @@ class HeapRuleTest {
     }
 
     @Test
+    void isDueEarlyWithLessGarbage() {
+        HeapRule rule = new HeapRule();
+        rule.collected(20 * MEGABYTE);
+
+        assertThat(rule.isDueEarly(30 * MEGABYTE + HeapRule.EARLY_ALLOWANCE, -5))
+                .isFalse();
+        assertThat(rule.isDueEarly(31 * MEGABYTE + HeapRule.EARLY_ALLOWANCE, -5))
+                .isTrue();
+    }
+
+    @Test
+    void spacesOnlyEarlyCollectionsByTheLastPause() {
+        HeapRule rule = new HeapRule();
+        rule.paused(1000, 1050);
+
+        assertThat(rule.isDueEarly(HeapRule.ALLOWANCE, 101_049)).isFalse();
+        assertThat(rule.isDueEarly(HeapRule.ALLOWANCE, 101_050)).isTrue();
+        assertThat(rule.isDue(HeapRule.ALLOWANCE + 1)).isTrue();
+    }
+
+    @Test
     void countsMemoryThatIsFreedAfterMarking() {
         HeapRule rule = new HeapRule();
         rule.collected(1000 * MEGABYTE);
