@@ -8,9 +8,20 @@
     <version>0.5.0</version>
   </parent>
   <artifactId>praetor-gossip</artifactId>
-  <properties>
-    <test.compiler.level>4</test.compiler.level>
-  </properties>
+  <profiles>
+    <profile>
+      <!-- LargePoolTest as a benchmark, which runs long enough for the optimizing compiler to pay off. -->
+      <id>large-pool</id>
+      <activation>
+        <property>
+          <name>praetor.pool.members</name>
+        </property>
+      </activation>
+      <properties>
+        <test.compiler.level>4</test.compiler.level>
+      </properties>
+    </profile>
+  </profiles>
   <dependencies>
     <dependency>
       <groupId>dev.praetor</groupId>

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -49,7 +50,7 @@ class QueryIndexTest {
                 Query<?> query = queries.get(position);
                 Indexed<?> before = responses.get(position);
                 Indexed<?> after = query.run(snapshot);
-                String description = "seed " + seed + " index " + index + " " + command + " " + query;
+                Supplier<String> description = describe(seed, index, command, query);
                 assertThat(after.index()).as(description).isBetween(before.index(), index);
                 boolean same = after.value() == null
                         ? before.value() == null
@@ -74,6 +75,11 @@ class QueryIndexTest {
         assertThat(changed).isGreaterThan(1_000);
         registered.forEach((query, interest) -> interests.remove(interest, query));
         assertThat(interests.all()).isEmpty();
+    }
+
+    /** Printing a command takes longer than running a query, so it is done only for a failure. */
+    private static Supplier<String> describe(long seed, long index, Command command, Query<?> query) {
+        return () -> "seed " + seed + " index " + index + " " + command + " " + query;
     }
 
     private static <T> Interest interestOn(StateSnapshot snapshot, Query<T> query) {

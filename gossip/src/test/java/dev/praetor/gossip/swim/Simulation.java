@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.gossip.codec.Keyring;
+import dev.praetor.gossip.codec.NodeState;
 import dev.praetor.gossip.transport.SimulatedHost;
 import dev.praetor.gossip.transport.SimulatedNetwork;
 import java.net.InetAddress;
@@ -43,19 +44,28 @@ final class Simulation {
     private int truePositives;
 
     /** An observer's last known state of a node. */
-    private record Observation(NodeRecord record, long incarnation, Node.State state, InetSocketAddress address) {
+    private record Observation(
+            NodeRecord record,
+            NodeState wire,
+            boolean hasTimer,
+            long incarnation,
+            Node.State state,
+            InetSocketAddress address) {
 
         static Observation of(NodeRecord record) {
-            return new Observation(record, record.incarnation(), record.state(), record.address());
+            return new Observation(
+                    record,
+                    record.toNodeState(),
+                    record.suspicion() != null,
+                    record.incarnation(),
+                    record.state(),
+                    record.address());
         }
 
         /** Returns whether the state is unchanged. Must be fast, because it runs for every node after every step. */
-        @SuppressWarnings("ReferenceEquality") // an equal address only costs one more check
+        @SuppressWarnings("ReferenceEquality") // an equal state only costs one more check
         boolean matches(NodeRecord now) {
-            return now == record
-                    && now.incarnation() == incarnation
-                    && now.state() == state
-                    && now.address() == address;
+            return now == record && now.toNodeState() == wire && (now.suspicion() != null) == hasTimer;
         }
 
         @Override
@@ -160,7 +170,11 @@ final class Simulation {
         private void check() {
             PoolContext context = memberlist.context();
             int alive = 0;
+            boolean resized = known.size() != context.nodes.size();
             for (NodeRecord record : context.nodes.all()) {
+                if (resized && !record.equals(context.nodes.get(record.name))) {
+                    throw new AssertionError(name + " cannot find " + record.name + " by its name");
+                }
                 check(context, record);
                 alive += record.isDeadOrLeft() ? 0 : 1;
             }

@@ -196,10 +196,11 @@ class SnapshotExchangeTest {
         AtomicLong written = new AtomicLong();
         CountDownLatch done = new CountDownLatch(1);
         int size = 64 << 20;
+        AtomicLong limit = new AtomicLong(size);
         ServerAddress server = port(security, exchange -> {
             OutputStream out = exchange.output();
             byte[] chunk = new byte[1 << 16];
-            for (int index = 0; index < size / chunk.length; index++) {
+            while (written.get() < limit.get()) {
                 out.write(chunk);
                 written.addAndGet(chunk.length);
             }
@@ -214,7 +215,9 @@ class SnapshotExchangeTest {
             assertThat(written.get()).isLessThan(size / 2);
             assertThat(exchange.input().available()).isLessThan(1 << 20);
             InputStream in = exchange.input();
-            assertThat(in.skip(size)).isEqualTo(size);
+            // The rest would only cost time: without the optimizing compiler, the JDK encrypts a few MB per second.
+            limit.set(written.get() + (2 << 20));
+            assertThat(in.skip(size)).isGreaterThanOrEqualTo(limit.get()).isEqualTo(written.get());
             assertThat(in.read()).isEqualTo(-1);
         }
     }

@@ -20,6 +20,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 @Tag("slow")
 class ArtTreeTest {
 
+    private record Entry(byte[] key, long value) {
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Entry that && value == that.value && Arrays.equals(key, that.key);
+        }
+
+        @Override
+        public int hashCode() {
+            return Arrays.hashCode(key);
+        }
+
+        @Override
+        public String toString() {
+            return Arrays.toString(key) + "=" + value;
+        }
+    }
+
     private record Version(ArtTree<Long> tree, NavigableMap<byte[], Long> expected) {}
 
     @ParameterizedTest
@@ -72,7 +90,7 @@ class ArtTreeTest {
             int alphabet,
             int length,
             long seed) {
-        assertThat(walk(tree.prefix(new byte[0]))).as("seed %d", seed).isEqualTo(lines(expected));
+        assertThat(walk(tree.prefix(new byte[0]))).as("seed %d", seed).isEqualTo(entries(expected));
         assertThat(tree.size()).isEqualTo(expected.size());
         assertThat(tree.first())
                 .isEqualTo(expected.isEmpty() ? null : expected.firstEntry().getValue());
@@ -80,7 +98,7 @@ class ArtTreeTest {
             byte[] key = key(random, alphabet, length);
             assertThat(walk(tree.from(key)))
                     .as("seed %d from %s", seed, Arrays.toString(key))
-                    .isEqualTo(lines(expected.tailMap(key, true)));
+                    .isEqualTo(entries(expected.tailMap(key, true)));
             NavigableMap<byte[], Long> below = new TreeMap<>(Arrays::compareUnsigned);
             expected.forEach((other, value) -> {
                 if (startsWith(other, key)) {
@@ -89,7 +107,7 @@ class ArtTreeTest {
             });
             assertThat(walk(tree.prefix(key)))
                     .as("seed %d prefix %s", seed, Arrays.toString(key))
-                    .isEqualTo(lines(below));
+                    .isEqualTo(entries(below));
             assertThat(tree.hasPrefix(key)).isEqualTo(!below.isEmpty());
             assertThat(tree.commonPrefixLength(key))
                     .as("seed %d shared with %s", seed, Arrays.toString(key))
@@ -191,18 +209,18 @@ class ArtTreeTest {
         assertThat(seen).isEqualTo(editor.size());
     }
 
-    private static List<String> walk(Cursor<Long> cursor) {
-        List<String> lines = new ArrayList<>();
+    private static List<Entry> walk(Cursor<Long> cursor) {
+        List<Entry> entries = new ArrayList<>();
         while (cursor.next()) {
-            lines.add(Arrays.toString(cursor.key()) + "=" + cursor.value());
+            entries.add(new Entry(cursor.key().clone(), cursor.value()));
         }
-        return lines;
+        return entries;
     }
 
-    private static List<String> lines(NavigableMap<byte[], Long> map) {
-        List<String> lines = new ArrayList<>();
-        map.forEach((key, value) -> lines.add(Arrays.toString(key) + "=" + value));
-        return lines;
+    private static List<Entry> entries(NavigableMap<byte[], Long> map) {
+        List<Entry> entries = new ArrayList<>();
+        map.forEach((key, value) -> entries.add(new Entry(key, value)));
+        return entries;
     }
 
     private static int sharedLength(byte[] left, byte[] right) {

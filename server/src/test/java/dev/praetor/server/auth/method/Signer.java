@@ -25,6 +25,10 @@ record Signer(String algorithm, KeyPair keys) {
                             default -> "secp521r1";
                         }));
             }
+            if (type.equals("RSA")) {
+                // The default size takes seconds to generate.
+                generator.initialize(2048);
+            }
             return new Signer(algorithm, generator.generateKeyPair());
         } catch (GeneralSecurityException unknown) {
             throw new IllegalArgumentException(algorithm, unknown);
