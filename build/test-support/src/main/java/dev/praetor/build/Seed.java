@@ -10,5 +10,15 @@ public final class Seed {
         System.err.println("Randomized tests use -Dpraetor.seed=" + VALUE);
     }
 
+    private static final boolean SOAK = Boolean.getBoolean("praetor.soak");
+
     private Seed() {}
+
+    /**
+     * Returns how often a randomized test repeats: {@code soak} times with {@code -Dpraetor.soak}, which the soak
+     * script sets, and otherwise {@code usual} times.
+     */
+    public static int rounds(int usual, int soak) {
+        return SOAK ? soak : usual;
+    }
 }

@@ -40,7 +40,7 @@ import org.msgpack.core.MessageUnpacker;
 @Tag("slow")
 class CodecRoundTripTest {
 
-    private static final int ROUNDS = 50;
+    private static final int ROUNDS = Seed.rounds(20, 50);
 
     static Stream<Class<?>> records() throws Exception {
         Path root = Path.of(RegisterRequest.class

@@ -31,7 +31,7 @@ class SessionModelTest {
     @Test
     void deliversWrittenDataUnderRandomInterleavings() {
         System.err.println("SessionModelTest seed " + seed);
-        for (int run = 0; run < Integer.getInteger("praetor.runs", 60); run++) {
+        for (int run = 0; run < Integer.getInteger("praetor.runs", Seed.rounds(20, 60)); run++) {
             new World(seed * 1_000_003 + run).run();
         }
     }

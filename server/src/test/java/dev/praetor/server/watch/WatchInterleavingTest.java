@@ -9,6 +9,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.build.Seed;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.kv.DirEntryBuilder;
@@ -38,7 +39,10 @@ import org.junit.jupiter.api.Test;
 class WatchInterleavingTest {
 
     /** Enough to find a wake-up that is lost during registration; 100 are not. */
-    private static final int INTERLEAVINGS = Integer.getInteger("praetor.interleavings", 400);
+    private static final int MANY = Integer.getInteger("praetor.interleavings", 400);
+
+    /** An interleaving takes 50 ms, so only the soak script explores as many in every scenario. */
+    private static final int SOME = Seed.rounds(MANY / 4, MANY);
 
     private static final Bytes KEY = Bytes.of("k");
 
@@ -52,7 +56,7 @@ class WatchInterleavingTest {
 
     @Test
     void queryThatRacesWithAWriteIsWoken() {
-        explore(server -> {
+        explore(MANY, server -> {
             race(() -> server.read(before), () -> server.commit(second));
             server.assertResponses(after);
         });
@@ -60,7 +64,7 @@ class WatchInterleavingTest {
 
     @Test
     void queryThatRacesWithTheEvictionOfItsViewIsWoken() {
-        explore(server -> {
+        explore(SOME, server -> {
             server.read(before).cancel();
             server.sweep();
             race(() -> server.read(before), server::sweep);
@@ -71,7 +75,7 @@ class WatchInterleavingTest {
 
     @Test
     void queryThatRacesWithAStepDownIsReleased() {
-        explore(server -> {
+        explore(SOME, server -> {
             race(() -> server.read(before), server::stepDown);
             server.assertResponses(before);
         });
@@ -79,7 +83,7 @@ class WatchInterleavingTest {
 
     @Test
     void timeoutThatRacesWithAWriteRespondsOnce() {
-        explore(server -> {
+        explore(SOME, server -> {
             server.read(before);
             server.sweep();
             race(server::sweep, () -> server.commit(second));
@@ -90,7 +94,7 @@ class WatchInterleavingTest {
 
     @Test
     void cachedResultIsNeverOlderThanThePublishedState() {
-        explore(server -> {
+        explore(SOME, server -> {
             server.read(before).cancel();
             race(() -> server.commit(second), () -> {
                 server.seenIndex = server.snapshot().index();
@@ -107,10 +111,10 @@ class WatchInterleavingTest {
         return new Commit(machine.snapshot(), changes);
     }
 
-    private void explore(Consumer<Server> scenario) {
+    private void explore(int interleavings, Consumer<Server> scenario) {
         // Lincheck needs repeatable runs, so finish class loading and other lazy setup first.
         scenario.accept(new Server(first.state()));
-        Lincheck.runConcurrentTest(INTERLEAVINGS, () -> scenario.accept(new Server(first.state())));
+        Lincheck.runConcurrentTest(interleavings, () -> scenario.accept(new Server(first.state())));
     }
 
     private static void race(Runnable one, Runnable other) {

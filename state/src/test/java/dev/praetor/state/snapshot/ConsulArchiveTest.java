@@ -294,7 +294,7 @@ class ConsulArchiveTest {
         System.out.println("seed " + seed);
         Random random = new Random(seed);
         byte[] good = Variants.stateOf(Variants.vector("full-1.21.4.snap"));
-        for (int round = 0; round < Integer.getInteger("praetor.rounds", 300); round++) {
+        for (int round = 0; round < Integer.getInteger("praetor.rounds", Seed.rounds(100, 300)); round++) {
             byte[] bad = good.clone();
             for (int change = random.nextInt(3); change >= 0; change--) {
                 bad[random.nextInt(bad.length)] = (byte) random.nextInt();
