@@ -56,6 +56,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -294,6 +295,7 @@ class AgentEndpointsTest {
     }
 
     @Test
+    @Tag("slow")
     void checkTracksTargetAvailability() throws Exception {
         try (ServerSocket target = new ServerSocket(0)) {
             put(

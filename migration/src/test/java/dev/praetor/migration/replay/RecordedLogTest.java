@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -70,6 +71,7 @@ final class RecordedLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1.15", "1.21", "1.23"})
+    @Tag("slow")
     void detectsASabotagedTranslation(String release) throws IOException {
         Map<String, UnaryOperator<@Nullable ReplayedWrite>> sabotages = new LinkedHashMap<>();
         sabotages.put("keys", dropping(write -> write.key() != null));
@@ -149,6 +151,7 @@ final class RecordedLogTest {
 
     /** The state machine of this test rethrows any failure of a handler. */
     @Test
+    @Tag("slow")
     void damagedEntriesAreAppliedOrReported() throws IOException {
         Random random = new Random(Seed.VALUE);
         Recording recording = Recording.of("1.21");

@@ -38,6 +38,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The state machine must accept and reject the same chains as earlier releases, or replicas would diverge. */
@@ -49,6 +50,7 @@ class ChainValidationTest {
     private final Random random = new Random(Seed.VALUE);
 
     @Test
+    @Tag("slow")
     void matchesEarlierReleases() {
         Set<String> outcomes = new TreeSet<>();
         for (int round = 0; round < ROUNDS; round++) {

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -149,6 +150,7 @@ class VirtualIpsTest {
     }
 
     @Test
+    @Tag("slow")
     void rewritingALargeGatewayReleasesOnlyTheUnlistedService() {
         enable(1);
         for (int first = 0; first < 2; first++) {

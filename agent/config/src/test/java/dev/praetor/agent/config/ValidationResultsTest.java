@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +46,7 @@ class ValidationResultsTest {
 
     @ParameterizedTest
     @MethodSource("verdicts")
+    @Tag("slow")
     void matchesConsulValidate(Map<String, Object> verdict) throws IOException {
         Map<String, Object> config = new LinkedHashMap<>(
                 Map.of("server", true, "data_dir", directory.resolve("data").toString(), "bind_addr", "127.0.0.1"));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,6 +44,7 @@ class AccessExplainerTest {
     }
 
     @Test
+    @Tag("slow")
     void decidingRuleMatchesAuthorizerAndMissingRuleGrantsAccess() throws RulesException {
         Random random = new Random(seed);
         for (int round = 0; round < 100; round++) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a lock counts as lost, using a manual clock. */
@@ -89,6 +90,7 @@ final class SessionTest {
     }
 
     @Test
+    @Tag("slow")
     void leaderIsInterruptedOnLossAndRunsAgainWhenReelected() throws Exception {
         BlockingQueue<String> notified = new LinkedBlockingQueue<>();
         AutoCloseable candidate = fixture.client.locks().lead("job", lock -> {
