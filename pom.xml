@@ -142,7 +142,7 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:AnnotatedPackages=dev.praetor -XepOpt:NullAway:JSpecifyMode=false -XepExcludedPaths:.*/target/generated-sources/.*</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.unused} -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:AnnotatedPackages=dev.praetor -XepOpt:NullAway:JSpecifyMode=false -XepExcludedPaths:.*/target/generated-sources/.*</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -154,7 +154,7 @@
                       Three more checks are off for tests. AddressSelection: tests use IP addresses, not host names. StringConcatToTextBlock: short
                       expected output is more compact with \n. NullAway: tests rely on fields assigned in setup methods and on expected values.
                     -->
-                    <arg>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.unused} -Xep:NullAway:OFF -Xep:AddressSelection:OFF -Xep:StringConcatToTextBlock:OFF -Xep:ArrayRecordComponent:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -238,8 +238,25 @@
     <rocksdb.version>8.8.1</rocksdb.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- The number of JVMs that run a module's test classes in parallel. Modules whose tests mostly wait use more. -->
-    <test.processes>2</test.processes>
+    <!--
+      Error Prone's most expensive checks for libraries that this project does not use. They cannot find anything, yet they take a sixth
+      of its time. Remove a library's line when code starts to use it.
+    -->
+    <errorprone.android>-Xep:IsLoggableTagLength:OFF -Xep:MislabeledAndroidString:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:WakelockReleasedDangerously:OFF</errorprone.android>
+    <errorprone.flogger>-Xep:FloggerArgumentToString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerSplitLogStatement:OFF</errorprone.flogger>
+    <errorprone.guava>-Xep:AsyncCallableReturnsNull:OFF -Xep:CheckNotNullMultipleTimes:OFF -Xep:FutureTransformAsync:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF</errorprone.guava>
+    <errorprone.joda>-Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF</errorprone.joda>
+    <errorprone.junit4>-Xep:AssertSameIncompatible:OFF -Xep:AssertThrowsMinimizer:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitAssertSameCheck:OFF -Xep:JUnitIncompatibleType:OFF -Xep:RuleNotRun:OFF</errorprone.junit4>
+    <errorprone.mockito>-Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF -Xep:MisleadingEmptyVarargs:OFF -Xep:MockNotUsedInProduction:OFF</errorprone.mockito>
+    <errorprone.truth>-Xep:ChainedAssertionLosesContext:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:SelfAssertion:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF</errorprone.truth>
+    <!-- AutoValue, RxJava, Google's HTML types and the API for writing checks. -->
+    <errorprone.others>-Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:RxReturnValueIgnored:OFF</errorprone.others>
+    <errorprone.unused>${errorprone.android} ${errorprone.flogger} ${errorprone.guava} ${errorprone.joda} ${errorprone.junit4} ${errorprone.mockito} ${errorprone.truth} ${errorprone.others}</errorprone.unused>
+    <!--
+      The number of JVMs that run a module's test classes in parallel. Each JVM loads and compiles the same code again, so only the modules
+      that others have to wait for use more than one.
+    -->
+    <test.processes>1</test.processes>
     <!-- The JUnit tag to leave out. -->
     <test.excluded>slow</test.excluded>
     <!--
@@ -252,7 +269,7 @@
       junit.jupiter.extensions.autodetection.enabled=true
       junit.jupiter.extensions.autodetection.include=dev.praetor.build.*
     </test.junit>
-    <!-- Most tests end before the optimizing compiler pays off. Modules with long computations set level 4. -->
+    <!-- Most tests end before the optimizing compiler pays off. Set level 4 for long computations. -->
     <test.compiler.level>1</test.compiler.level>
     <!-- More options for the JVMs of tests, and for the agents that they start. -->
     <praetor.test.jvm/>

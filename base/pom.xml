@@ -8,6 +8,9 @@
     <version>0.5.0</version>
   </parent>
   <artifactId>praetor-base</artifactId>
+  <properties>
+    <test.processes>2</test.processes>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>praetor-consensus</artifactId>
   <properties>
-    <test.processes>3</test.processes>
+    <test.processes>2</test.processes>
   </properties>
   <repositories>
     <repository>

@@ -8,6 +8,9 @@
     <version>0.5.0</version>
   </parent>
   <artifactId>praetor-state</artifactId>
+  <properties>
+    <test.processes>2</test.processes>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.praetor</groupId>

@@ -13,8 +13,6 @@
   <description>Live configuration, service registration and load balancing for Spring Boot applications. Requires Java 17.</description>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- One JVM loads Spring once. -->
-    <test.processes>1</test.processes>
   </properties>
   <!-- Spring Boot's BOM is not imported, because every build of any module would have to download and read it. -->
   <dependencies>

@@ -13,6 +13,7 @@
   <description>Runs a Praetor server or cluster in tests, without containers. Requires Java 17, plus an installed Java 25 for the server.</description>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <test.processes>2</test.processes>
   </properties>
   <dependencies>
     <dependency>
