@@ -53,8 +53,8 @@ record Transcript(String name, @Nullable Object config, List<Map<String, @Nullab
         return steps.stream().filter(step -> step.containsKey("cli")).count() * 2 > steps.size();
     }
 
-    /** Returns whether the scenario starts many processes or is one of the exhaustive {@code shapes} scenarios. */
+    /** Returns whether a plain {@code mvn verify} leaves the scenario out. It replays the core APIs on one agent. */
     boolean isSlow() {
-        return hasSeveralAgents() || testsCli() || name.startsWith("shapes-");
+        return hasSeveralAgents() || testsCli() || !name.matches("(kv|txn|catalog|health|dns|http)-.*|acl-(kv|tokens)");
     }
 }
