@@ -24,11 +24,15 @@ record ProductionData(int nodes) {
     private static final int KEYS_PER_PREFIX = 50;
     private static final int VALUE_BYTES = 512;
 
-    /** Creates the token that the load uses, which is limited to the load's keys, nodes and services. */
+    /**
+     * Creates the token that the load uses, which is limited to the load's keys, nodes and services. Like any token for
+     * service discovery, it may also read all nodes, because an instance can be on any of them.
+     */
     static void createToken(InetSocketAddress server) throws IOException {
         try (SimpleClient client = new SimpleClient(server)) {
             String rules = """
                 key_prefix "apps/" { policy = "write" }
+                node_prefix "" { policy = "read" }
                 node_prefix "node-" { policy = "write" }
                 service_prefix "service-" { policy = "write" }
                 """;
