@@ -123,7 +123,7 @@ final class HealthView {
     record Live(KnownInstances state, int snapshot, ServerStreams.Origin origin) {}
 
     /** The dependencies shared by all views of an agent. */
-    record Context(ServerStreams streams, HeapPool memory, Timers timers, RandomGenerator random) {}
+    record Context(ServerStreams streams, HeapPool memory, Timers timers, RandomGenerator random, InstanceInterner interner) {}
 
     /**
      * Creates a view that has no stream yet.
@@ -160,7 +160,7 @@ final class HealthView {
     /** One stream, from its first event to its end. */
     private final class Stream implements ServerStreams.OriginListener {
 
-        private final MaterializedInstances materialized = new MaterializedInstances();
+        private final MaterializedInstances materialized = new MaterializedInstances(context.interner()::intern);
         private boolean hasSnapshot;
         private boolean ended;
         private volatile ServerStreams.@Nullable Origin origin;

@@ -7,6 +7,7 @@ import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.ServiceSpecificRequest;
@@ -133,7 +134,7 @@ final class LocalReads implements Router {
             // Only successful reads count, so an outage or an unknown token opens no stream.
             return fromServer(request, caller, now).map(response -> {
                 count(key);
-                return response;
+                return forDns ? interned(response) : response;
             });
         }
         RpcResponse<IndexedCheckServiceNodes> response = view.read(request, forDns, now);
@@ -157,6 +158,16 @@ final class LocalReads implements Router {
                 WRITE_PATIENCE,
                 timers,
                 _ -> streams.call(HealthMethods.SERVICE_NODES, request, caller));
+    }
+
+    /** DNS keeps each result for an outage, and a service's next result will mostly repeat it. */
+    private RpcResponse<IndexedCheckServiceNodes> interned(RpcResponse<IndexedCheckServiceNodes> response) {
+        List<CheckServiceNode> instances = response.value().nodes();
+        if (instances == null) {
+            return response;
+        }
+        List<CheckServiceNode> shared = instances.stream().map(streams.interner()::intern).toList();
+        return new RpcResponse<>(new IndexedCheckServiceNodes(shared, response.value().meta()), response.encodings());
     }
 
     private void count(ViewKey key) {

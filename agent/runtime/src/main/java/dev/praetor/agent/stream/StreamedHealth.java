@@ -108,7 +108,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         this.delegate = delegate;
         this.streams = streams;
         this.memory = memory;
-        this.context = new HealthView.Context(streams, memory, timers, random);
+        this.context = new HealthView.Context(streams, memory, timers, random, new InstanceInterner());
         this.datacenter = datacenter;
         this.times = times;
         this.timers = timers;
@@ -227,6 +227,10 @@ public final class StreamedHealth implements Router, AutoCloseable {
     /** Returns the memory that all views share. */
     HeapPool memory() {
         return memory;
+    }
+
+    InstanceInterner interner() {
+        return context.interner();
     }
 
     boolean isClosed() {

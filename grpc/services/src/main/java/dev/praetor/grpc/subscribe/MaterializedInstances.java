@@ -11,6 +11,7 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The client side of a subscription: a service's instances, materialized from the server's events (wire-grpc.md section
@@ -29,10 +30,20 @@ public final class MaterializedInstances {
     private record Entry(CheckServiceNode instance, int encodedSize) {}
 
     private final TreeMap<Key, Entry> instances = new TreeMap<>(Key.ORDER);
+    private final UnaryOperator<CheckServiceNode> interner;
     private long encodedSize;
     private @Unsigned long index;
     private boolean complete;
     private double threshold;
+
+    public MaterializedInstances() {
+        this(UnaryOperator.identity());
+    }
+
+    /** @param interner returns an equal instance to keep instead of a decoded one */
+    public MaterializedInstances(UnaryOperator<CheckServiceNode> interner) {
+        this.interner = interner;
+    }
 
     /**
      * Returns the framed request for a service's instances or its mesh-capable instances. Also sets the legacy key
@@ -96,7 +107,7 @@ public final class MaterializedInstances {
             throw new BadMessageException("service health event without an instance");
         }
         Key key = new Key(instance.node().node(), instance.service().id());
-        Entry previous = removed ? instances.remove(key) : instances.put(key, new Entry(instance, size));
+        Entry previous = removed ? instances.remove(key) : instances.put(key, new Entry(interner.apply(instance), size));
         encodedSize += (removed ? 0 : size) - (previous == null ? 0 : previous.encodedSize());
     }
 
