@@ -46,6 +46,10 @@ public final class HeapGuard implements AutoCloseable {
         // On a Raft server, a full collection could cause an election.
         boolean mayPause = !node.server() || node.devMode();
         HeapRule rule = new HeapRule();
+        if (!node.server()) {
+            // The objects from the startup cache are live. Counting them as garbage would cause an early collection.
+            rule.collected(used());
+        }
         HeapWatch watch = new HeapWatch(millis());
         while (true) {
             try {

@@ -123,7 +123,8 @@ final class HealthView {
     record Live(KnownInstances state, int snapshot, ServerStreams.Origin origin) {}
 
     /** The dependencies shared by all views of an agent. */
-    record Context(ServerStreams streams, HeapPool memory, Timers timers, RandomGenerator random, InstanceInterner interner) {}
+    record Context(
+            ServerStreams streams, HeapPool memory, Timers timers, RandomGenerator random, InstanceInterner interner) {}
 
     /**
      * Creates a view that has no stream yet.

@@ -33,7 +33,9 @@ final class InstanceInterner {
         NodeService service = instance.service() == null ? null : share(instance.service(), this::withSharedFields);
         List<HealthCheck> checks = instance.checks() == null
                 ? null
-                : instance.checks().stream().map(check -> share(check, this::withSharedFields)).toList();
+                : instance.checks().stream()
+                        .map(check -> share(check, this::withSharedFields))
+                        .toList();
         return new CheckServiceNode(node, service, checks);
     }
 

@@ -166,8 +166,10 @@ final class LocalReads implements Router {
         if (instances == null) {
             return response;
         }
-        List<CheckServiceNode> shared = instances.stream().map(streams.interner()::intern).toList();
-        return new RpcResponse<>(new IndexedCheckServiceNodes(shared, response.value().meta()), response.encodings());
+        List<CheckServiceNode> shared =
+                instances.stream().map(streams.interner()::intern).toList();
+        return new RpcResponse<>(
+                new IndexedCheckServiceNodes(shared, response.value().meta()), response.encodings());
     }
 
     private void count(ViewKey key) {

@@ -15,7 +15,8 @@ class InstanceInternerTest {
     private final InstanceInterner interner = new InstanceInterner();
 
     private static CheckServiceNode decode(String json) {
-        return JsonReader.decode(json.getBytes(StandardCharsets.UTF_8), CheckServiceNodeCodec.INSTANCE, JsonMode.LENIENT);
+        return JsonReader.decode(
+                json.getBytes(StandardCharsets.UTF_8), CheckServiceNodeCodec.INSTANCE, JsonMode.LENIENT);
     }
 
     private static CheckServiceNode instance(String node, String id, String status) {

@@ -107,7 +107,8 @@ public final class MaterializedInstances {
             throw new BadMessageException("service health event without an instance");
         }
         Key key = new Key(instance.node().node(), instance.service().id());
-        Entry previous = removed ? instances.remove(key) : instances.put(key, new Entry(interner.apply(instance), size));
+        Entry previous =
+                removed ? instances.remove(key) : instances.put(key, new Entry(interner.apply(instance), size));
         encodedSize += (removed ? 0 : size) - (previous == null ? 0 : previous.encodedSize());
     }
 
