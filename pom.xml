@@ -197,7 +197,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Makes the archives reproducible. -->
+    <!-- Makes the archives reproducible, except for their startup cache. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <praetor.toolchain>Never</praetor.toolchain>
     <!-- Maven itself may run on Java 17. -->

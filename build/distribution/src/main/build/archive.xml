@@ -16,6 +16,14 @@
         <exclude>cache/**</exclude>
       </excludes>
     </fileSet>
+    <fileSet>
+      <!-- The cache for commands. The launcher uses it only with the JDK that ran the build. -->
+      <directory>${project.build.directory}/praetor</directory>
+      <outputDirectory>/</outputDirectory>
+      <includes>
+        <include>cache/command-*.aot</include>
+      </includes>
+    </fileSet>
   </fileSets>
   <files>
     <file>

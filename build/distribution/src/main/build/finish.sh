@@ -28,5 +28,7 @@ fi
 echo "$2 $commit" >"$home/lib/release"
 chmod 755 "$home/praetor"
 sh "$(dirname "$0")/launcher-jar.sh" "$home"
+cat "$home/praetor" "$home"/lib/praetor-*.jar | cksum >"$home/lib/checksum"
 "$home/praetor" --make-cache "$caches" || echo "praetor: continuing without a startup cache; starts will be slower" >&2
+"$home/praetor" --make-cache commands || echo "praetor: the archive will have no startup cache" >&2
 : >"$home/built"

@@ -37,3 +37,11 @@ done | sed 's/:$//' >"$folder/lib/classpath"
 
 "${0%/*}/runtime.sh" "$jdk" "$jmods" "$folder/runtime"
 "${0%/*}/extend-sbom.sh" "$folder/sbom.cdx.json" "$folder/runtime"
+
+# Create the cache for commands, if the runtime runs on this machine. It depends on the timestamps in the archive.
+case $(uname -m):$platform in
+    x86_64:x64 | aarch64:arm64)
+        touch -d 2026-01-01T00:00:00Z "$folder/runtime/release" "$folder/runtime/lib/modules" "$folder"/lib/*.jar
+        "$folder/praetor" --make-cache commands || echo "packages: the $platform archive will have no startup cache"
+        ;;
+esac

@@ -25,7 +25,10 @@ rm -rf "$root"
 mkdir -p "$root/etc/praetor" "$root/usr/lib" "$root/usr/bin" "$root/DEBIAN"
 cp -a "$bundle" "$root/usr/lib/praetor"
 # See image-cache.sh.
-[ ! -d "$target/cache-$architecture" ] || install -m 644 "$target/cache-$architecture"/* "$root/usr/lib/praetor/cache"
+if [ -d "$target/cache-$architecture" ]; then
+    rm -f "$root"/usr/lib/praetor/cache/command-*.aot
+    install -m 644 "$target/cache-$architecture"/* "$root/usr/lib/praetor/cache"
+fi
 # Debian's permissions: shared libraries are not executable, and root may write every file.
 chmod -R u+w "$root/usr/lib/praetor"
 find "$root/usr/lib/praetor" -type f -name '*.so' -exec chmod 644 {} +

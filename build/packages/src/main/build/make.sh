@@ -11,7 +11,7 @@ say() {
     echo "packages: $*"
 }
 
-# Creates a reproducible archive.
+# Creates an archive that is reproducible, except for its startup cache.
 pack() {
     tar -C "$1" --sort=name --mtime=2026-01-01T00:00:00Z --owner=0 --group=0 --numeric-owner -cf - "$2" | gzip -n "-${PRAETOR_COMPRESSION:-6}" >"$3"
     say "$3"

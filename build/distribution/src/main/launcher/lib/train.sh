@@ -4,6 +4,8 @@
 
 # Keep CPU-specific machine code out of the caches. Java 25 does not validate it and crashes on an older CPU.
 any_processor='-XX:-AOTAdapterCaching -XX:-AOTStubCaching'
+# A command, such as `nice`, through which `run_java` starts Java.
+priority=''
 
 # Runs a command and waits for it. Unlike a foreground command, `wait` lets the shell handle a signal immediately.
 interruptible() {
@@ -61,7 +63,7 @@ start_trained() {
 # run_java ARGUMENT...: runs a class with the options of a command.
 run_java() {
     # shellcheck disable=SC2086
-    interruptible "$jdk/bin/java" $flags $serial $command_flags $small_sizes "$libraries" -cp "$classpath" "$@"
+    interruptible $priority "$jdk/bin/java" $flags $serial $command_flags $small_sizes "$libraries" -cp "$classpath" "$@"
 }
 
 # use_trained NAME PID PORT [PEER_PORT]: sends typical client traffic to an agent.
@@ -74,6 +76,21 @@ train_commands() {
     export CONSUL_HTTP_ADDR="$1"
     # shellcheck disable=SC2086
     run_java $any_processor -XX:AOTCacheOutput="$cache.new/command.aot" dev.praetor.cli.training.CommandTraining "$@" >/dev/null 2>&1
+}
+
+# train_commands_alone DIRECTORY: records DIRECTORY/command.aot against a stand-in, which is much cheaper than an agent.
+train_commands_alone() {
+    forget_settings
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    # shellcheck disable=SC2086
+    run_java dev.praetor.cli.training.StandInAgent "$1" "$jdk/bin/java" $flags $serial $command_flags $small_sizes "$libraries" \
+        $any_processor -XX:AOTCacheOutput="$1/command.aot" -cp "$classpath" dev.praetor.cli.training.CommandTraining
+}
+
+# The user's settings are meant for another cluster.
+forget_settings() {
+    # shellcheck disable=SC2046
+    unset CONSUL_HTTP_ADDR $(env | sed -nE 's/^((CONSUL|PRAETOR)_[A-Z_]*)=.*/\1/p')
 }
 
 fail_training() {
@@ -101,9 +118,7 @@ begin_training() {
     # Avoid the default ports: another agent on this machine may be listening on them on all addresses.
     port=$((20000 + $$ % 375 * 32))
     peer_port=$((port + 8)) client_port=$((port + 16)) dev_port=$((port + 24))
-    # The user's settings are meant for another cluster.
-    # shellcheck disable=SC2046
-    unset CONSUL_HTTP_ADDR $(env | sed -nE 's/^((CONSUL|PRAETOR)_[A-Z_]*)=.*/\1/p')
+    forget_settings
 }
 
 # Waits for the stopped agents to write their caches, then replaces the current caches. They are valid for one JDK build.
@@ -187,7 +202,7 @@ train_dev() {
         fail_training
         return 1
     fi
-    train_commands "http://$address:$dev_port"
     kill $dev 2>/dev/null
+    train_commands_alone "$cache.new"
     end_training
 }

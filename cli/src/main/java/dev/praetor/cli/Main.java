@@ -18,7 +18,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
-        JdkNetworking.configure();
+        configureJdk();
         Terminal terminal = new Terminal(
                 System.in,
                 stream(FileDescriptor.out, 8192, Tty.isStdoutTty()),
@@ -33,6 +33,12 @@ public final class Main {
         }
         // System.exit scans all jars for a logger, which takes a quarter of a short command's run time.
         Runtime.getRuntime().halt(code);
+    }
+
+    /** Applies the settings of the whole JVM. The JDK reads each only once, so this must come first. */
+    public static void configureJdk() {
+        JdkShortcuts.apply();
+        JdkNetworking.configure();
     }
 
     private static PrintStream stream(FileDescriptor descriptor, int buffer, boolean isTty) {

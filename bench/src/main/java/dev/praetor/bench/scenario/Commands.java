@@ -52,6 +52,11 @@ public final class Commands {
                     long before = ProcessMetrics.self().childCpuMicros();
                     times[each][run] = timeCommand(executables.get(each), command, agents.get(each));
                     cpuMicros[each] += ProcessMetrics.self().childCpuMicros() - before;
+                    if (results.get(each).isEmpty()) {
+                        // An archive without a matching startup cache is slow only at first, which the mean would hide.
+                        String first = scenario + ": first command, CPU";
+                        results.get(each).add(new Measurement(first, "ms", cpuMicros[each] / 1e3, budget));
+                    }
                 }
             }
             String name = scenario + ": " + command.replace(" bench/command", "");

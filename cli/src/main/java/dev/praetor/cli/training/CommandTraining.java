@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public final class CommandTraining {
 
-    private static final List<String> COMMANDS = List.of(
+    static final List<String> COMMANDS = List.of(
             "version",
             "members",
             "info",
@@ -46,6 +46,7 @@ public final class CommandTraining {
      * @param addresses the URLs to run the commands against
      */
     public static void main(String[] addresses) {
+        Main.configureJdk();
         PrintStream discard = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         for (String address : addresses) {
             Map<String, String> environment = new HashMap<>(System.getenv());

@@ -1,6 +1,7 @@
 package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the different ways to start the binary. */
 @Tag("slow")
 final class StartTest {
+
+    private static final String CACHED_TLS_CLASS = "dev.praetor.cli.client.P256Signature source: shared objects file";
 
     @TempDir
     private Path directory;
@@ -79,6 +83,15 @@ final class StartTest {
         assertThat(directory.resolve("sbom.cdx.json")).content().contains("pkg:maven/io.netty/netty-common@");
         assertThat(directory.resolve("licenses/preact/LICENSE")).isNotEmptyFile();
         assertThat(run(directory, "./praetor", "version")).startsWith("Consul v");
+        assertThat(traceCommand()).contains(CACHED_TLS_CLASS);
+
+        // Like a copy that does not preserve timestamps, this makes the included cache unusable.
+        run(directory, "sh", "-c", "touch lib/*.jar");
+        assertThat(traceCommand()).doesNotContain(CACHED_TLS_CLASS);
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> run(directory, "ls", ".cache/praetor").matches("command-\\S+\n"));
+        assertThat(traceCommand()).contains(CACHED_TLS_CLASS);
     }
 
     @ParameterizedTest
@@ -106,6 +119,15 @@ final class StartTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isEqualTo(1);
         assertThat(output).contains("no JDK 25").endsWith("praetor:   " + command + "\n");
+    }
+
+    /** Returns the classes that a command of the unpacked archive loads. */
+    private String traceCommand() throws IOException, InterruptedException {
+        String environment = "HOME=$PWD XDG_CACHE_HOME= PRAETOR_SKIP_USER_CACHE= ";
+        String options = "PRAETOR_JAVA_OPTIONS=-Xlog:class+load ";
+        // The command sets up TLS and resolves the name before it finds the port closed.
+        String command = "./praetor kv get -http-addr https://localhost:1 key || true";
+        return run(directory, "sh", "-c", environment + options + command);
     }
 
     private static String run(Path directory, String... command) throws IOException, InterruptedException {
