@@ -27,6 +27,12 @@ public record EnrolledNode(
     /** The offset of the last group of a UUID. */
     private static final int CHECKSUM_START = 24;
 
+    /** The offset of a UUID's version digit, which is 4 in a random one. */
+    private static final int VERSION_OFFSET = 14;
+
+    /** The version for UUIDs with a custom layout (RFC 9562). */
+    private static final char NO_GOSSIP_VERSION = '8';
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,252}");
 
     public EnrolledNode withModifyIndex(long index) {
@@ -44,6 +50,18 @@ public record EnrolledNode(
     /** Returns a random ID that ends in a checksum, so that {@link #isIdOf} recognizes it without any stored state. */
     public static String newId(String name, UUID random) {
         return withChecksum(name, random.toString());
+    }
+
+    /** Like {@link #newId}, for a node that must not get the gossip key. The mark is in the ID, so it needs no field. */
+    public static String newIdWithoutGossip(String name, UUID random) {
+        StringBuilder id = new StringBuilder(random.toString());
+        id.setCharAt(VERSION_OFFSET, NO_GOSSIP_VERSION);
+        return withChecksum(name, id.toString());
+    }
+
+    /** Returns whether the node may have the gossip key. */
+    public boolean mayGossip() {
+        return !isIdOf(name, id) || id.charAt(VERSION_OFFSET) != NO_GOSSIP_VERSION;
     }
 
     /** Returns whether {@link #newId} created an ID for this node name. This is a label and authenticates nothing. */

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The credentials of a node that has joined.
  *
  * @param certificate the node's certificate followed by the CA's, as PEM
- * @param retryJoin the servers' gossip addresses
+ * @param gossipKey empty for a node without gossip
+ * @param retryJoin the servers' gossip addresses, or their RPC addresses for a node without gossip
  */
 @GoStruct("JoinResponse")
 public record JoinResponse(

@@ -23,6 +23,9 @@ final class ClusterSettings {
 
     private static final int HTTPS_PORT = 8501;
 
+    /** The {@code gossip_lan} block of an agent without gossip. */
+    static final Map<String, Object> NO_GOSSIP = Map.of("enabled", false);
+
     /** Settings that {@code init} and {@code join} provide themselves, or that would replace what they provide. */
     private static final List<Key<String>> RESERVED = List.of(
             GossipKeys.ENCRYPT,
@@ -111,6 +114,10 @@ final class ClusterSettings {
         }
     }
 
+    static boolean gossips(RuntimeConfig config) {
+        return config.get(GossipKeys.LAN_ENABLED);
+    }
+
     static int httpsPort(RuntimeConfig config) {
         return config.network().ports().https();
     }
@@ -139,7 +146,11 @@ final class ClusterSettings {
         directory.flagSettings().forEach((key, value) -> root.put(key.name(), value));
         root.put("server", existing.node().server());
         root.put("datacenter", existing.node().datacenter());
-        root.put("encrypt", gossipKey);
+        if (gossips(existing)) {
+            root.put("encrypt", gossipKey);
+        } else {
+            root.put("gossip_lan", NO_GOSSIP);
+        }
         root.put(
                 "enrollment",
                 Map.of("directory", directory.credentials().directory().toString()));
@@ -186,7 +197,8 @@ final class ClusterSettings {
         if (httpsPort(existing) == HTTPS_PORT) {
             ports.put("https", (long) HTTPS_PORT);
         }
-        if (!settings.has(NetworkKeys.ADDRESSES_HTTPS)) {
+        // Without gossip, HTTPS stays on client_addr, so that the agent listens only for its local applications.
+        if (gossips(existing) && !settings.has(NetworkKeys.ADDRESSES_HTTPS)) {
             String bind =
                     directory.flagSettings().getOrDefault(NetworkKeys.BIND_ADDR, settings.get(NetworkKeys.BIND_ADDR));
             addresses.put("https", bind.equals("[::]") ? "::" : bind);

@@ -8,6 +8,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.local.PrivateFiles;
@@ -78,11 +79,17 @@ record ConfigDirectory(Path path, Map<Key<String>, String> flagSettings) {
     }
 
     /** Like {@link #prepareFirstServer}, for {@code join}. */
-    RuntimeConfig prepare(JoinToken token) throws SetupException {
+    RuntimeConfig prepare(JoinToken token, boolean noGossip) throws SetupException {
         Map<String, Object> defaults = new TreeMap<>(ClusterSettings.defaults(token.server(), defaultDataDirectory()));
         defaults.put("datacenter", token.datacenter());
         defaults.put("domain", token.domain());
+        if (noGossip) {
+            defaults.put("gossip_lan", ClusterSettings.NO_GOSSIP);
+        }
         RuntimeConfig config = load(defaults);
+        if (noGossip && ClusterSettings.gossips(config)) {
+            throw new SetupException("-no-gossip conflicts with " + GossipKeys.LAN_ENABLED + " = true in " + path);
+        }
         check(config, token.server(), token.datacenter(), token.domain());
         return config;
     }

@@ -16,6 +16,7 @@ import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.DataArgument;
 import dev.praetor.cli.command.JoinCommand;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.join.JoinRequest;
@@ -35,9 +36,22 @@ import java.util.regex.Pattern;
 public final class TokenJoinCommand implements Command {
 
     private static final Pattern SELECTS_TOKEN_FORM =
-            Pattern.compile("(?s)\\s*" + JoinToken.PREFIX + ".*|@.*|--?(config-dir|run)(=.*)?");
+            Pattern.compile("(?s)\\s*" + JoinToken.PREFIX + ".*|@.*|--?(config-dir|run|no-gossip)(=.*)?");
 
     private final SetupFlags flags = new SetupFlags();
+    private final Setting<Boolean> noGossip = flags.flags()
+            .bool("no-gossip", "Sets up a client agent that only dials the servers, and gets no gossip key.");
+    private final Setting<List<String>> retryJoin = flags.flags()
+            .list(
+                    "retry-join",
+                    "With -no-gossip, an address of the server port to use instead of the servers' own, such as a"
+                            + " load balancer's. Can be repeated.");
+    private final Setting<String> joinAddress = flags.flags()
+            .string(
+                    "join-addr",
+                    "",
+                    "With -no-gossip, where to send the join request. Defaults to the hosts in -retry-join with the"
+                            + " servers' HTTPS port, and then to the addresses in the token.");
 
     private record Joined(JoinResponse response, String ca) {}
 
@@ -70,15 +84,27 @@ public final class TokenJoinCommand implements Command {
         }
     }
 
-    private static void join(ConfigDirectory directory, JoinToken token, Terminal terminal) throws SetupException {
-        RuntimeConfig config = directory.prepare(token);
+    private void join(ConfigDirectory directory, JoinToken token, Terminal terminal) throws SetupException {
+        if (noGossip.get() && token.server()) {
+            throw new SetupException("-no-gossip needs a client agent's join token, because servers must gossip;"
+                    + " create one without -server");
+        }
+        RuntimeConfig config = directory.prepare(token, noGossip.get());
+        boolean gossips = ClusterSettings.gossips(config);
+        if (gossips && (retryJoin.isGiven() || joinAddress.isGiven())) {
+            throw new SetupException("-retry-join and -join-addr need -no-gossip, because an agent that gossips must"
+                    + " reach every server directly");
+        }
+        JoinRoutes routes = new JoinRoutes(retryJoin.get(), joinAddress.get());
+        routes.validate();
         SigningKey key = SigningKey.generate(KeySpec.DEFAULT);
         JoinRequest request = new JoinRequest(
                 token.secret(),
                 config.node().name(),
                 CredentialFiles.signingRequest(key, config),
-                ClusterSettings.httpsPort(config));
-        Joined joined = send(token, JsonWriter.encode(request, JoinRequestCodec.INSTANCE));
+                ClusterSettings.httpsPort(config),
+                !gossips);
+        Joined joined = send(token, routes.joinAddresses(token), JsonWriter.encode(request, JoinRequestCodec.INSTANCE));
         JoinResponse response = joined.response();
         if (response.server() != token.server()) {
             throw new SetupException("the join token was altered: the servers issued it for another role");
@@ -90,7 +116,7 @@ public final class TokenJoinCommand implements Command {
         }
         directory.write(
                 config,
-                ClusterSettings.render(config, directory, response.gossipKey(), servers),
+                ClusterSettings.render(config, directory, response.gossipKey(), routes.retryJoin(servers)),
                 joined.ca(),
                 "",
                 files -> {
@@ -99,13 +125,18 @@ public final class TokenJoinCommand implements Command {
                 });
         terminal.out()
                 .println("Set up " + config.node().name() + " as a " + (token.server() ? "server" : "client agent")
-                        + " of datacenter " + token.datacenter() + ".");
+                        + " of datacenter " + token.datacenter() + (gossips ? "." : ", without gossip."));
+        if (!gossips && !response.gossipKey().isEmpty()) {
+            terminal.error()
+                    .println("Warning: the servers do not support agents without gossip. This agent keeps trying until"
+                            + " they run Praetor 0.5.0 or later.");
+        }
     }
 
     /** Tries each server until one accepts or rejects the request. */
-    private static Joined send(JoinToken token, byte[] body) throws SetupException {
+    private static Joined send(JoinToken token, List<String> addresses, byte[] body) throws SetupException {
         List<String> failures = new ArrayList<>();
-        for (String address : token.addresses()) {
+        for (String address : addresses) {
             try {
                 PinnedServer.Verified server = PinnedServer.connect(address, token.caHash(), token.serverName());
                 AgentResponse response = server.client().send("POST", new Target("/v1/praetor/join"), body);

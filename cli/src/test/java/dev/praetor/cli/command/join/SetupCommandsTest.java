@@ -251,6 +251,19 @@ class SetupCommandsTest {
     }
 
     @Test
+    void joinChecksTheFlagsForAnAgentWithoutGossipBeforeItConnects() throws IOException {
+        String hash = "ab".repeat(32);
+        String client = token("127.0.0.1:1", hash);
+        String server = new JoinToken(true, "dc1", "consul", List.of("127.0.0.1:1"), hash, hash).encode();
+        assertThat(run("join", "-no-gossip", server).error()).contains("servers must gossip");
+        assertThat(run("join", "-retry-join=lb", client).error()).contains("need -no-gossip");
+        assertThat(run("join", "-no-gossip", "-retry-join=lb:x", client).error()).contains("invalid -retry-join");
+        assertThat(files()).isEmpty();
+        Files.writeString(directory.resolve("own.hcl"), "gossip_lan { enabled = true }");
+        assertThat(run("join", "-no-gossip", client).error()).contains("conflicts with gossip_lan.enabled = true");
+    }
+
+    @Test
     void addressInAJoinTokenIsNeverACommand() throws Exception {
         Run join = run("join", token("exec=touch " + directory.resolve("ran"), "ab".repeat(32)));
         assertThat(join.code()).isEqualTo(1);

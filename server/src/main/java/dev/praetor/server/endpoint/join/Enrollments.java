@@ -13,6 +13,7 @@ import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.join.EnrolledNode;
 import dev.praetor.model.join.EnrollmentCommand;
 import dev.praetor.model.join.GossipAccess;
@@ -30,12 +31,14 @@ import dev.praetor.server.join.GossipView;
 import dev.praetor.server.join.NodeCertificates;
 import dev.praetor.server.join.QuorumGuard;
 import dev.praetor.server.members.Advertisement;
+import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.join.JoinStateModule;
 import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.table.Names;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,10 +69,14 @@ record Enrollments(ServerContext context) {
             throw new RpcException(ErrorCode.PERMISSION_DENIED, JoinErrors.BAD_TOKEN);
         }
         validate(request, token.server());
-        String id = EnrolledNode.newId(request.node(), UUID.randomUUID());
+        String id = request.noGossip()
+                ? EnrolledNode.newIdWithoutGossip(request.node(), UUID.randomUUID())
+                : EnrolledNode.newId(request.node(), UUID.randomUUID());
         EnrolledNode node = new EnrolledNode(request.node(), id, token.server(), request.httpsPort(), 0);
         // Check the request first, so that an invalid one does not use up the token.
-        return offload(() -> parse(request.csr()))
+        return context.features()
+                .require(request.noGossip() ? Feature.HEARTBEATS : Feature.BASELINE)
+                .then(_ -> offload(() -> parse(request.csr())))
                 .then(csr -> propose(EnrollmentCommand.join(node, newToken(node), token.id()))
                         .then(agentToken -> offload(() -> enrolled(node, token, signFirst(node, csr), agentToken))));
     }
@@ -87,6 +94,11 @@ record Enrollments(ServerContext context) {
         }
         if (Agentless.isNode(request.node()) && context.agentlessReserved().getAsBoolean()) {
             throw new RpcException(ErrorCode.INVALID_REQUEST, JoinErrors.INVALID + Agentless.RESERVED_NAME);
+        }
+        if (server && request.noGossip()) {
+            throw new RpcException(
+                    ErrorCode.INVALID_REQUEST,
+                    JoinErrors.INVALID + "NoGossip needs a client agent's join token, because servers must gossip");
         }
         if (server && (request.httpsPort() < 1 || request.httpsPort() > MAX_PORT)) {
             throw new RpcException(
@@ -132,11 +144,16 @@ record Enrollments(ServerContext context) {
                 .log("enrolled node");
         List<String> servers = servers()
                 .filter(member -> member.status() == MemberStatus.ALIVE)
-                .map(member -> GoAddress.text(member.address()))
+                .map(member -> GoAddress.text(node.mayGossip() ? member.address() : rpcAddress(member)))
                 .sorted()
                 .toList();
-        return new JoinResponse(
-                node.server(), certificate, context.pools().lan().primaryKey(), agentToken, servers);
+        String gossipKey = node.mayGossip() ? context.pools().lan().primaryKey() : "";
+        return new JoinResponse(node.server(), certificate, gossipKey, agentToken, servers);
+    }
+
+    private static InetSocketAddress rpcAddress(Member member) {
+        ServerMember server = ServerMember.ofPeer(member);
+        return server == null ? member.address() : server.address();
     }
 
     /** Uses only local state, so it works without a quorum. */
@@ -159,7 +176,13 @@ record Enrollments(ServerContext context) {
     /** Uses only local state, because the quorum may depend on the caller. */
     Reply<GossipAccess> gossipAccess(NodeProof proof) {
         return offload(() -> {
-            authenticate(context.proposals().state(), RecoveryMethods.GOSSIP_ACCESS.name(), proof);
+            EnrolledNode node = authenticate(context.proposals().state(), RecoveryMethods.GOSSIP_ACCESS.name(), proof);
+            if (!node.mayGossip()) {
+                throw new RpcException(
+                        ErrorCode.PERMISSION_DENIED,
+                        "Permission denied: node " + GoQuote.quote(node.name()) + " joined without gossip;"
+                                + " to get the gossip key, join it again with a new join token");
+            }
             return GossipView.of(context.consensus(), context.pools().lan());
         });
     }

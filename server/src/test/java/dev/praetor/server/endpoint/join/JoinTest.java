@@ -577,4 +577,30 @@ class JoinTest {
             server.node.consensus().apply(new Command(MessageType.RESTORE, step), Consensus.ANY_TERM);
         }
     }
+
+    @Test
+    void nodeWithoutGossipNeverGetsTheKeyUntilItJoinsAgain() {
+        JoinResponse joined =
+                second.call(JoinMethods.ENROLL, new JoinRequest(token(false, 1).secret(), "web1", csr(), 8501, true));
+        EnrolledNode node = JoinTables.node(state(), "web1");
+        assertThat(EnrolledNode.isIdOf("web1", node.id())).isTrue();
+        assertThat(joined.gossipKey()).isEmpty();
+        assertThat(joined.retryJoin()).containsExactly("127.0.0.1:8300", "127.0.0.1:8301", "127.0.0.1:8302");
+        assertThat(third.call(JoinMethods.RENEW, proof(JoinMethods.RENEW, joined))).contains("CERTIFICATE");
+        assertThat(third.rejection(RecoveryMethods.GOSSIP_ACCESS, proof(RecoveryMethods.GOSSIP_ACCESS, joined)))
+                .contains("joined without gossip");
+
+        JoinResponse again = join("web1");
+        assertThat(third.call(RecoveryMethods.GOSSIP_ACCESS, proof(RecoveryMethods.GOSSIP_ACCESS, again))
+                        .quorum())
+                .isTrue();
+    }
+
+    @Test
+    void serverCannotJoinWithoutGossip() {
+        JoinToken token = token(true, 1);
+        assertThat(server.rejection(JoinMethods.ENROLL, new JoinRequest(token.secret(), "s4", csr(), 8501, true)))
+                .contains("servers must gossip");
+        assertThat(server.call(JoinMethods.ENROLL, request(token, "s4")).server()).isTrue();
+    }
 }
