@@ -28,6 +28,9 @@ public interface Effects {
 
         /** Names the routes and permissions that Consul's release would lose, or returns an empty string. */
         String losses();
+
+        /** Names the agents without gossip, which Consul's servers cannot serve, or returns an empty string. */
+        String agentsWithoutGossip();
     }
 
     /** Runs the preflight checks, and returns Consul's voters without log positions. */

@@ -155,6 +155,15 @@ final class Handback {
             abort(term, losses + "; remove these, or upgrade Consul's servers");
             return;
         }
+        // The final copy follows the hold, which stops the leader from admitting agents.
+        String agents = transfer.state().agentsWithoutGossip();
+        if (!agents.isEmpty()) {
+            abort(
+                    term,
+                    "Consul does not support agents without gossip (" + agents + "); restart each with"
+                            + " gossip_lan.enabled = true, or remove it with praetor leave or praetor force-leave");
+            return;
+        }
         callMajority(servers, transfer.timeout(), transfer::install, installs -> {
             installs.servers().forEach(server -> context.heartbeats().start(server, term));
             continueWith(term, transfer.index(), installs, next);

@@ -4,9 +4,11 @@ import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.migration.plan.Effects;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.migration.ConsulRelease;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.snapshot.StateStreamWriter;
 import dev.praetor.state.snapshot.TargetRelease;
 import dev.praetor.state.snapshot.archive.ArchiveWriter;
@@ -30,6 +32,8 @@ import org.slf4j.LoggerFactory;
 public record Export(StateSnapshot state, TargetRelease target, long size, String losses) implements Effects.State {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
 
+    private static final int MAX_NAMES = 5;
+
     /**
      * Serializes a state once, to measure it. It is written for the oldest release among Consul's servers. Gossip has
      * the current release of every server that can be reached, so an upgrade since the takeover counts. A failed server
@@ -52,6 +56,17 @@ public record Export(StateSnapshot state, TargetRelease target, long size, Strin
         }
         return new Export(
                 state, target, ArchiveWriter.size(out -> StateStreamWriter.write(state, target, out)), losses);
+    }
+
+    @Override
+    public String agentsWithoutGossip() {
+        List<String> names = HeartbeatStateModule.list(state.table(HeartbeatStateModule.AGENTS)).stream()
+                .filter(agent -> agent.status() != HeartbeatAgent.LEFT)
+                .map(HeartbeatAgent::name)
+                .toList();
+        int shown = Math.min(names.size(), MAX_NAMES);
+        return String.join(", ", names.subList(0, shown))
+                + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "");
     }
 
     @Override

@@ -25,4 +25,20 @@ final class LossyHandbackTest {
         world.losses = "";
         assertThat(world.attempt(BACK).phase()).isEqualTo("standby");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"check", "hold"})
+    void staysInChargeWhileAnAgentHasNoGossip(String step) {
+        Simulation world = new Simulation(1, 3, Defect.NONE);
+        world.complete(new MoveRequest(false, 4_000, false, false));
+        world.submit(BACK);
+        world.await("no step " + step, () -> world.migration().status().step().equals(step));
+        world.agentsWithoutGossip = "edge-1";
+        assertThat(world.attempt(BACK).error()).contains("without gossip (edge-1)", "Praetor is still in charge");
+        world.awaitWrite();
+        world.awaitConvergence();
+
+        world.agentsWithoutGossip = "";
+        assertThat(world.attempt(BACK).phase()).isEqualTo("standby");
+    }
 }

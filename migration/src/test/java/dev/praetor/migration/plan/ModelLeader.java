@@ -29,9 +29,9 @@ final class ModelLeader implements Effects, LogEffects {
         void run() throws IOException;
     }
 
-    private record Export(long index, BigInteger state, String losses) implements State {
+    private record Export(long index, BigInteger state, String losses, String agentsWithoutGossip) implements State {
         Export(long index, BigInteger state) {
-            this(index, state, "");
+            this(index, state, "", "");
         }
 
         @Override
@@ -297,7 +297,7 @@ final class ModelLeader implements Effects, LogEffects {
 
     @Override
     public State export() {
-        return stateWhenDeposed == null ? new Export(world.index, world.state, world.losses) : stateWhenDeposed;
+        return stateWhenDeposed == null ? new Export(world.index, world.state, world.losses, world.agentsWithoutGossip) : stateWhenDeposed;
     }
 
     @Override
