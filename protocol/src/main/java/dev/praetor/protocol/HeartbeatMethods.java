@@ -5,10 +5,16 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.heartbeat.AgentReports;
 import dev.praetor.model.heartbeat.AgentReportsCodec;
+import dev.praetor.model.heartbeat.ForceLeaveRequest;
+import dev.praetor.model.heartbeat.ForceLeaveRequestCodec;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
 import dev.praetor.model.heartbeat.HeartbeatRequestCodec;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
 import dev.praetor.model.heartbeat.HeartbeatResponseCodec;
+import dev.praetor.model.heartbeat.MemberPage;
+import dev.praetor.model.heartbeat.MemberPageCodec;
+import dev.praetor.model.heartbeat.MemberPageRequest;
+import dev.praetor.model.heartbeat.MemberPageRequestCodec;
 import dev.praetor.model.heartbeat.ReportSession;
 import dev.praetor.model.heartbeat.ReportSessionCodec;
 import dev.praetor.model.wire.Codec;
@@ -41,7 +47,42 @@ public final class HeartbeatMethods {
     public static final Method<ReportSession, Boolean> CONFIRM =
             betweenServers("Praetor.ConfirmAgentReports", ReportSessionCodec.INSTANCE);
 
+    /** Lists the members that an agent's own pool lacks. It works without a leader. */
+    public static final Method<MemberPageRequest, MemberPage> MEMBERS = new Method<>(
+            "Praetor.Members",
+            Feature.HEARTBEATS,
+            PermissionRules.of(PermissionRule.filter(Resource.NODE)),
+            RateClass.READ,
+            Routing.local(),
+            MemberPageRequestCodec.INSTANCE,
+            MemberPageCodec.INSTANCE);
+
+    /** Marks an agent without gossip as left, and returns whether it exists. */
+    public static final Method<ForceLeaveRequest, Boolean> FORCE_LEAVE_AGENT =
+            forceLeave("Praetor.ForceLeaveAgent", Routing.write());
+
+    /** Marks a member of the LAN pool as left, and returns whether it exists. Like gossip, it needs no leader. */
+    public static final Method<ForceLeaveRequest, Boolean> FORCE_LEAVE_IN_POOL = forceLeave(
+            "Praetor.ForceLeaveInPool",
+            new Routing<>(
+                    Routing.Kind.THIS_SERVER,
+                    ForceLeaveRequest::datacenter,
+                    null,
+                    request -> request.writeRequest().token(),
+                    null));
+
     private HeartbeatMethods() {}
+
+    private static Method<ForceLeaveRequest, Boolean> forceLeave(String name, Routing<ForceLeaveRequest> routing) {
+        return new Method<>(
+                name,
+                Feature.HEARTBEATS,
+                PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.WRITE)),
+                RateClass.WRITE,
+                routing,
+                ForceLeaveRequestCodec.INSTANCE,
+                Codecs.BOOL);
+    }
 
     /** A server sends these only after a heartbeat has passed the feature gate. */
     private static <Q> Method<Q, Boolean> betweenServers(String name, Codec<Q> request) {

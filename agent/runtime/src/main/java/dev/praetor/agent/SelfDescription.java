@@ -52,6 +52,7 @@ final class SelfDescription implements AgentDescription {
                 components.api(ClusterApi.off(http.api()), http.guard()),
                 this,
                 agent.gossip::get,
+                agent.router,
                 CredentialFiles.of(agent.config) == null ? null : http.api().router(),
                 agent.tokens,
                 agent.metrics,

@@ -29,6 +29,7 @@ import dev.praetor.agent.telemetry.ServerTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.gossip.cluster.StoredAgentsTag;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Methods;
 import dev.praetor.grpc.http2.GrpcLimits;
@@ -184,6 +185,9 @@ record ServerCore(
             gossip.advertiseCluster(agent.nodeId);
         }
         raft.onCluster(gossip::advertiseCluster);
+        node.heartbeats()
+                .members()
+                .followStored(any -> gossip.advertise(StoredAgentsTag.TAG, any ? StoredAgentsTag.VALUE : ""));
         new TakeoverTag(raft, gossip, agent.timers).start();
         raft.onLeadership(new LeadershipTelemetry(agent.metrics));
         new ServerTelemetry(

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code members}: lists the cluster members that the agent knows from gossip. */
+/** {@code members}: lists the cluster members that the agent knows. */
 public final class MembersCommand implements Command {
 
     private static final int NO_MEMBERS = 2;
@@ -83,6 +83,12 @@ public final class MembersCommand implements Command {
         if (filtering.report(Listing.MEMBERS, terminal) && members.isEmpty()) {
             terminal.error().println("No members are visible.");
         }
+        String incomplete = response.headers().get("x-praetor-members-incomplete");
+        if (incomplete != null) {
+            terminal.error()
+                    .println("Warning: this list may be incomplete. Only the servers know all members, and "
+                            + (incomplete.equals("denied") ? "they rejected the token." : "none responded."));
+        }
         String clusters = response.headers().get("x-praetor-raft-clusters");
         if (clusters != null) {
             terminal.error().println(SplitClusterWarning.of(clusters, serversByCluster(members)));
@@ -131,7 +137,8 @@ public final class MembersCommand implements Command {
         return requests.help("""
             Usage: praetor members [options]
 
-              Lists the cluster members known to the agent, with their addresses and status.\
+              Lists the cluster members known to the agent, with their addresses and status.
+              An agent without gossip has port 0 and the tag gossip=false.\
             """);
     }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.AclFiltering.Listing;
@@ -72,8 +73,21 @@ public final class RttCommand implements Command {
             AclFiltering.of(agent, response).report(Listing.NODES, terminal);
         }
         boolean secondIsMissing = !wan.get() && areas.stream().anyMatch(area -> area.containsKey(first));
-        throw new ClientException(
-                "Could not find a coordinate for node \"" + (secondIsMissing ? second : first) + "\"");
+        String missing = secondIsMissing ? second : first;
+        throw new ClientException("Could not find a coordinate for node \"" + missing + "\""
+                + (!wan.get() && isWithoutGossip(agent, missing) ? ": an agent without gossip has none" : ""));
+    }
+
+    private static boolean isWithoutGossip(ConsulClient agent, String node) {
+        try {
+            return agent
+                    .get(new Target("/v1/agent/members").with("filter", "Name == " + GoQuote.quote(node)))
+                    .objects()
+                    .stream()
+                    .anyMatch(member -> MemberRow.of(member).tag("gossip").equals("false"));
+        } catch (ClientException unknown) {
+            return false;
+        }
     }
 
     private void print(String first, String second, String milliseconds, Terminal terminal) {

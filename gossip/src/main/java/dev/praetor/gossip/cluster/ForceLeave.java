@@ -16,8 +16,11 @@ public record ForceLeave(Pools pools, String datacenter) {
     public Reply<Boolean> inBothPools(String name, boolean prune) {
         String suffix = "." + datacenter;
         String wanName = name.endsWith(suffix) ? name : name + suffix;
-        return forceLeave(pools.lan(), name, prune)
-                .then(inLan -> inWanPool(wanName, prune).map(inWan -> inLan || inWan));
+        return inLanPool(name, prune).then(inLan -> inWanPool(wanName, prune).map(inWan -> inLan || inWan));
+    }
+
+    public Reply<Boolean> inLanPool(String name, boolean prune) {
+        return forceLeave(pools.lan(), name, prune);
     }
 
     /** Applies to the WAN pool only. The name must include the datacenter. */

@@ -55,6 +55,7 @@ public final class PraetorTag {
         visible.remove(CapacityTag.TAG);
         visible.remove(EnrollmentTag.TAG);
         visible.remove(EstablishedTag.TAG);
+        visible.remove(StoredAgentsTag.TAG);
         visible.remove(RaftClusters.TAG);
         return visible;
     }

@@ -242,6 +242,23 @@ final class DoctorTest {
         blocked.clears();
     }
 
+    @Test
+    @Cures(Problem.HEARTBEATS_FAILING)
+    void agentWithoutGossip() throws Exception {
+        Node server = node("s1").configure("role", "server = true\nbootstrap_expect = 1");
+        Node client = node("c1")
+                .configure("role", "gossip_lan { enabled = false }")
+                .retryJoinServerPort(server)
+                .start();
+        Fix heartbeats = client.doctor().finds(Problem.HEARTBEATS_FAILING, "start the servers");
+        assertThat(client.doctor().report()).noneMatch(finding -> finding.fix().contains("gossip"));
+        assertThat(client.doctor().run("members").output()).contains("may be incomplete");
+        server.start();
+        heartbeats.clears();
+        eventually(() -> assertThat(server.doctor().run("members").output()).containsPattern("c1 .*:0 +alive"));
+        assertThat(server.doctor().run("rtt", "c1", "c1").output()).contains("an agent without gossip has none");
+    }
+
     private static void settingsDiffer(Node first, Node second) throws Exception {
         second.configure("settings", "session_ttl_min = \"1s\"").start();
         Fix differ = second.doctor().finds(Problem.SETTINGS_DIFFER, "Set the same value");

@@ -91,6 +91,10 @@ final class Node implements AutoCloseable {
         return configure("join", "retry_join = [\"%s:%d\"]".formatted(other.address, other.port("serf_lan")));
     }
 
+    Node retryJoinServerPort(Node other) throws IOException {
+        return configure("join", "retry_join = [\"%s:%d\"]".formatted(other.address, other.port("server")));
+    }
+
     Node dev() {
         dev = true;
         return this;

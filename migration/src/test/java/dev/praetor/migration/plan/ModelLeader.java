@@ -297,7 +297,9 @@ final class ModelLeader implements Effects, LogEffects {
 
     @Override
     public State export() {
-        return stateWhenDeposed == null ? new Export(world.index, world.state, world.losses, world.agentsWithoutGossip) : stateWhenDeposed;
+        return stateWhenDeposed == null
+                ? new Export(world.index, world.state, world.losses, world.agentsWithoutGossip)
+                : stateWhenDeposed;
     }
 
     @Override

@@ -32,6 +32,7 @@ final class Simulation {
 
     /** The part of the state that Consul's release lacks. */
     String losses = "";
+
     String agentsWithoutGossip = "";
 
     long index;

@@ -46,6 +46,10 @@ public record Advice(Situation situation) {
             case CLIENT_JVM_OPTIONS -> restart("Start the agent with the -server flag");
             case STORE_FILLING, STORE_FULL -> makeRoom(names);
 
+            case HEARTBEATS_FAILING ->
+                "If a server rejected them, correct the cause that it names. Otherwise, start the servers, and check"
+                        + " that this agent can reach their server port (8300) at an address in retry_join"
+                        + ifEnrolledClient(". If this node was revoked, " + REJOIN);
             case NO_SERVER_KNOWN ->
                 "Start the servers, and check the gossip port (8301). If they have moved, add one to retry_join and"
                         + " restart this agent" + ifEnrolledClient(". If the cluster was rebuilt, " + REJOIN);

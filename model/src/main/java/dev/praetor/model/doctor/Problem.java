@@ -14,6 +14,7 @@ public enum Problem {
     RPC_CERTIFICATE_EXPIRED("certificates", "fail"),
     CERTIFICATE_EXPIRED("certificates", "fail"),
     CERTIFICATE_NOT_YET_VALID("certificates", "fail"),
+    HEARTBEATS_FAILING("membership", "fail"),
     NO_SERVER_KNOWN("leader", "fail"),
     SERVERS_UNREACHABLE("leader", "fail"),
     NOT_JOINED("leader", "fail"),
@@ -111,7 +112,8 @@ public enum Problem {
     boolean followsFrom(Problem cause) {
         return switch (this) {
             case RPC_CERTIFICATE_EXPIRED, CERTIFICATE_EXPIRED -> cause == CA_EXPIRED;
-            case SERVERS_UNREACHABLE, QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->
+            case NO_SERVER_KNOWN -> cause == HEARTBEATS_FAILING;
+            case HEARTBEATS_FAILING, SERVERS_UNREACHABLE, QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->
                 cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
             case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, TOO_FEW_SERVERS, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();

@@ -104,6 +104,18 @@ class ConnectionPoolTest {
     }
 
     @Test
+    void disconnectMakesOnlyThatServersNextCallOpenAConnection() throws Exception {
+        Calls.get(Calls.future(pool.call(server, "Test.Echo", BODY, LONG)));
+        pool.disconnect(new ServerAddress("dc1", "n2", new InetSocketAddress("127.0.0.1", 1), false));
+        Calls.get(Calls.future(pool.call(server, "Test.Echo", BODY, LONG)));
+        assertThat(connections).hasValue(1);
+        pool.disconnect(server);
+        assertThat(Calls.get(Calls.future(pool.call(server, "Test.Echo", BODY, LONG))))
+                .isEqualTo(BODY);
+        assertThat(connections).hasValue(2);
+    }
+
+    @Test
     void callsDoNotWaitBehindAConnectionFullOfBlockingQueries() throws Exception {
         int streams = YamuxSettings.DEFAULT.maxStreams();
         for (int index = 0; index < streams; index++) {

@@ -9,7 +9,10 @@ import dev.praetor.model.request.QuerySource;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.coordinate.CoordinateTables;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
+import dev.praetor.state.table.Names;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +50,16 @@ public final class DistanceSorter {
         return reply.map(response -> sorted(response, source.node(), rows));
     }
 
-    /** Sorts rows by distance from a node. Returns the same list if that node has no coordinate. */
+    /** Sorts rows by distance from a node. Returns the same list if a gossiping node has no coordinate. */
     public <T> List<T> nearestFirst(List<T> rows, String from, Function<T, String> nodeOf) {
         StateSnapshot state = consensus.snapshot();
-        List<Coordinate> origin = CoordinateTables.of(state, from);
+        List<Coordinate> origin = CoordinateTables.current(state, from);
+        if (HeartbeatStateModule.contains(state, from)) {
+            // The only known distance is the node's own.
+            return rows.stream()
+                    .sorted(Comparator.comparing(row -> !Names.same(nodeOf.apply(row), from)))
+                    .toList();
+        }
         return origin.isEmpty() ? rows : sorted(rows, nodeOf, origin, state);
     }
 
@@ -76,7 +85,7 @@ public final class DistanceSorter {
         List<RowDistance<T>> withDistances = new ArrayList<>(list.size());
         for (T row : list) {
             double distance = distanceByNode.computeIfAbsent(
-                    nodeOf.apply(row), node -> distance(origin, CoordinateTables.of(state, node)));
+                    nodeOf.apply(row), node -> distance(origin, CoordinateTables.current(state, node)));
             withDistances.add(new RowDistance<>(distance, row));
         }
         withDistances.sort((left, right) -> Double.compare(left.distance(), right.distance()));

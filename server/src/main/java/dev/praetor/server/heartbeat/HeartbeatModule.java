@@ -83,6 +83,7 @@ public final class HeartbeatModule implements ServerModule {
                 HeartbeatMethods.REPORT, (reports, _) -> calls.receive(reports).map(Responses::unshared));
         registry.method(
                 HeartbeatMethods.CONFIRM, (session, _) -> Reply.of(Responses.unshared(reporter.confirms(session))));
+        new MemberEndpoints(context).register(registry);
         registry.beforeRaftStops(reporter::close);
     }
 

@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,7 @@ public final class AllMembers implements Membership, PoolListener {
 
     private volatile TableReader<HeartbeatAgent> table = TableVersion.empty(HeartbeatStateModule.AGENTS);
     private volatile @Nullable Converted converted;
+    private volatile Runnable onEmptinessChange = () -> {};
     private volatile SerfTimings timings = SerfTimings.DEFAULT;
 
     public AllMembers(String datacenter, Pool lan, ExpiryClock clock, Removal removal) {
@@ -148,6 +151,32 @@ public final class AllMembers implements Membership, PoolListener {
         return latest.members();
     }
 
+    /** Returns the agents without gossip that {@link #members} lists and whose names sort after a name. Lazy. */
+    public Stream<Member> storedMembersAfter(String name) {
+        return HeartbeatStateModule.after(table, name)
+                .filter(row -> !isOverridden(row))
+                .map(row -> HeartbeatMembers.of(datacenter, row));
+    }
+
+    /** Returns the members of the LAN pool that {@link #members} lists. */
+    public Stream<Member> poolMembers() {
+        return lan.members().stream().filter(member -> {
+            HeartbeatAgent row = row(member.name());
+            return row == null || overrides(member, row);
+        });
+    }
+
+    /** Tells one listener whether any agent without gossip is stored, now and after each change. It must not block. */
+    public void followStored(Consumer<Boolean> listener) {
+        Object order = new Object();
+        onEmptinessChange = () -> {
+            synchronized (order) {
+                listener.accept(table.rows().size() > 0);
+            }
+        };
+        onEmptinessChange.run();
+    }
+
     /** Works for an agent without gossip only on the leader. */
     @Override
     public Reply<Boolean> forceLeave(String name, boolean prune) {
@@ -187,7 +216,11 @@ public final class AllMembers implements Membership, PoolListener {
 
     /** Publishes no events, because only leader tasks need them, and those read all members when they start. */
     public void replaced(StateSnapshot state) {
+        boolean wasEmpty = table.rows().size() == 0;
         table = state.table(HeartbeatStateModule.AGENTS);
+        if (wasEmpty != (table.rows().size() == 0)) {
+            onEmptinessChange.run();
+        }
     }
 
     private static MemberEvent.Kind kind(Change<HeartbeatAgent> change) {

@@ -211,7 +211,7 @@ public final class RecoveryModule implements ServerModule {
         MeshRootCheck.of(CaTables.activeRoot(context.consensus().snapshot()), now)
                 .ifPresent(findings::add);
         findings.addAll(ClusterCaReport.findings(
-                context.consensus().snapshot(), context.pools().lan().members(), now));
+                context.consensus().snapshot(), context.members().members(), now));
         MigrationCheck.of(context.consensus().snapshot(), context.pools().lan().members())
                 .ifPresent(findings::add);
         // Without a leader, this server may be the one that is cut off.

@@ -3,6 +3,7 @@ package dev.praetor.state.coordinate;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.CoordinateCodec;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.StateReader;
@@ -36,6 +37,11 @@ public final class CoordinateTables {
                 .rows()
                 .prefix(new KeyBuilder().name(node).build())
                 .toList();
+    }
+
+    /** Like {@link #of}, but empty for an agent without gossip, which may have a stored one from when it gossiped. */
+    public static List<Coordinate> current(StateReader state, String node) {
+        return HeartbeatStateModule.contains(state, node) ? List.of() : of(state, node);
     }
 
     /** Removes the coordinates of a node. */

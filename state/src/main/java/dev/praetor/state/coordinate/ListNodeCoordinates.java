@@ -22,7 +22,7 @@ public record ListNodeCoordinates(String node) implements Query<List<Coordinate>
     public Indexed<List<Coordinate>> run(StateSnapshot snapshot) {
         return snapshot.indexed(
                 Marks.index(snapshot, Scope.LOCAL, MarkKind.NODE_COORDINATES, node),
-                CoordinateTables.of(snapshot, node));
+                CoordinateTables.current(snapshot, node));
     }
 
     @Override

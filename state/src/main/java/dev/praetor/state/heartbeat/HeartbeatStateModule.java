@@ -12,10 +12,14 @@ import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.RowCodec;
+import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
 import dev.praetor.state.table.TableReader;
 import dev.praetor.state.table.Transaction;
+import dev.praetor.state.tree.Cursor;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The table and command for client agents without gossip. */
@@ -49,8 +53,22 @@ public final class HeartbeatStateModule {
         return table.rows().get(key(name));
     }
 
+    /** Returns whether a node's agent is one without gossip. */
+    public static boolean contains(StateReader state, String name) {
+        TableReader<HeartbeatAgent> table = state.table(AGENTS);
+        return table.rows().size() > 0 && find(table, name) != null;
+    }
+
     public static List<HeartbeatAgent> list(TableReader<HeartbeatAgent> table) {
         return table.rows().prefix(new byte[0]).toList();
+    }
+
+    /** Returns the rows whose names sort after a name. */
+    public static Stream<HeartbeatAgent> after(TableReader<HeartbeatAgent> table, String name) {
+        byte[] key = key(name);
+        // The next possible key.
+        Cursor<HeartbeatAgent> rows = table.rows().from(Arrays.copyOf(key, key.length + 1));
+        return Stream.iterate(rows.next(), found -> found, _ -> rows.next()).map(_ -> rows.value());
     }
 
     private static byte[] key(String name) {

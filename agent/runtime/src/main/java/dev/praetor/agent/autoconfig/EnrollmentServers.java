@@ -1,7 +1,9 @@
 package dev.praetor.agent.autoconfig;
 
+import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.EnrollmentKeys;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.discover.DiscoverSpec;
 import dev.praetor.agent.discover.Discovery;
 import dev.praetor.agent.start.StartException;
@@ -16,7 +18,7 @@ import java.util.List;
  *
  * @param entries hosts and cloud auto-join entries
  * @param port the default port
- * @param keepPorts false for {@code retry_join}, whose ports are gossip ports
+ * @param keepPorts false for a gossiping agent's {@code retry_join}, whose ports are gossip ports
  */
 record EnrollmentServers(List<String> entries, String port, boolean keepPorts) {
 
@@ -30,8 +32,17 @@ record EnrollmentServers(List<String> entries, String port, boolean keepPorts) {
                     + " must contain a server's address or host name, or a valid cloud auto-join entry"
                     + (entries.isEmpty() ? "" : ": " + DiscoverSpec.problem(entries.getFirst())));
         }
-        return new EnrollmentServers(
-                entries, Integer.toString(config.network().ports().server()), autoConfig);
+        NetworkConfig.Ports ports = config.network().ports();
+        if (autoConfig || config.get(GossipKeys.LAN_ENABLED)) {
+            return new EnrollmentServers(entries, Integer.toString(ports.server()), autoConfig);
+        }
+        // Without gossip, retry_join names server ports. As for heartbeats, the gossip port stands for the default.
+        List<String> withServerPorts = entries.stream()
+                .map(entry -> DiscoverSpec.isSpec(entry)
+                        ? entry
+                        : entry.replaceFirst("^([^:]*|\\[.*]):" + ports.serfLan() + "$", "$1:" + ports.server()))
+                .toList();
+        return new EnrollmentServers(withServerPorts, Integer.toString(ports.server()), true);
     }
 
     /** Blocks while it queries cloud providers. */

@@ -239,7 +239,7 @@ public final class GossipPools implements AutoCloseable {
         events.add(new ClientLog());
         Pool lan = config.get(GossipKeys.LAN_ENABLED)
                 ? openClientPool(config, nodeId, enrollmentId, events, metrics, timers)
-                : openHeartbeatPool(config, nodeId, enrollmentId, events, timers);
+                : openHeartbeatPool(config, nodeId, enrollmentId, events, metrics, timers);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
         servers.refresh();
@@ -272,7 +272,7 @@ public final class GossipPools implements AutoCloseable {
     }
 
     private static Pool openHeartbeatPool(
-            RuntimeConfig config, String nodeId, String enrollmentId, PoolHub events, Timers timers) {
+            RuntimeConfig config, String nodeId, String enrollmentId, PoolHub events, Metrics metrics, Timers timers) {
         AgentDetails agent = HeartbeatMembers.describe(
                 config.node().name(),
                 nodeId,
@@ -282,7 +282,13 @@ public final class GossipPools implements AutoCloseable {
         Path directory = config.node().devMode() ? null : config.node().dataDirectory();
         ServerAddresses addresses =
                 new ServerAddresses(config.network().ports(), directory == null ? null : directory.resolve("servers"));
-        return new HeartbeatPool(config.node().datacenter(), agent, addresses, events, timers);
+        return new HeartbeatPool(
+                config.node().datacenter(),
+                agent,
+                addresses,
+                events,
+                timers,
+                metrics.counter("praetor.heartbeat.failed")::increment);
     }
 
     private static RetryJoin retryJoin(

@@ -50,6 +50,7 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
     private final ServerAddresses addresses;
     private final HeartbeatView view;
     private final Timers timers;
+    private final Runnable onFailedRound;
 
     /** Runs lookups and file writes in order. */
     private final Executor blocking = SerialExecutor.draining("server_addresses", Thread::startVirtualThread);
@@ -71,11 +72,17 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
     private List<InetSocketAddress> learned = List.of();
 
     HeartbeatPool(
-            String datacenter, AgentDetails agent, ServerAddresses addresses, PoolListener listener, Timers timers) {
+            String datacenter,
+            AgentDetails agent,
+            ServerAddresses addresses,
+            PoolListener listener,
+            Timers timers,
+            Runnable onFailedRound) {
         this.datacenter = datacenter;
         this.agent = agent;
         this.addresses = addresses;
         this.timers = timers;
+        this.onFailedRound = onFailedRound;
         this.view = new HeartbeatView(agent.name(), listener);
         this.self = HeartbeatMembers.of(datacenter, agent);
     }
@@ -128,6 +135,7 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
             LOG.atError().addKeyValue("error", reason).log("no server accepts this agent's heartbeats; retrying");
         }
         error = reason;
+        onFailedRound.run();
         view.disconnected();
         completeJoins(new Outcome.Failure<>(new PoolException(reason)));
         if (self.status() == MemberStatus.LEAVING) {

@@ -89,6 +89,9 @@ record AgentChecks(
     }
 
     private Observation gossip() {
+        if (!config.get(GossipKeys.LAN_ENABLED)) {
+            return Observation.ok("gossip", config.node().name() + " does not gossip");
+        }
         if (!hasGossipKey) {
             return Problem.GOSSIP_UNENCRYPTED.observed("Gossip is not encrypted");
         }

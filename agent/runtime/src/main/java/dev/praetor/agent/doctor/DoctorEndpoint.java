@@ -9,11 +9,11 @@ import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
+import dev.praetor.agent.http.TimeLimit;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.JavaRuntime;
-import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -37,7 +37,6 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.RecoveryMethods;
-import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.recovery.Disks;
 import java.time.Duration;
@@ -115,11 +114,13 @@ public record DoctorEndpoint(
                         "The servers were not checked, because they run Consul or a release without this command")
                 : (liveServers().isEmpty() ? Problem.NO_SERVER_KNOWN : Problem.SERVERS_UNREACHABLE)
                         .observed("No leader is known: no server responded (" + error + ")");
-        Finding finding = new Advice(Situation.of(facts(), List.of(observed), List.of())).finding(observed);
-        List<Finding> findings = List.of(finding);
+        Advice advice = new Advice(Situation.of(facts(), List.of(observed), List.of()));
+        List<Finding> findings = List.of(advice.finding(observed));
         if (guard.aclsDisabled()) {
             return Reply.of(findings);
         }
+        Finding finding = advice.finding(
+                features.heartbeats().filter(each -> each.problem() != null).orElse(observed));
         HttpError unverified =
                 new HttpError(503, "Cannot check the token. " + finding.message() + ". " + finding.fix());
         return within(TOKEN_TIMEOUT, guard.permissions(request))
@@ -135,16 +136,7 @@ public record DoctorEndpoint(
     }
 
     private <T> Reply<T> within(Duration limit, Reply<T> reply) {
-        PendingReply<T> result = new PendingReply<>(reply::cancel);
-        Timers.Timeout timeout = timers.schedule(limit, () -> {
-            result.fail(new RpcException("timed out after " + limit.toMillis() + " ms"));
-            reply.cancel();
-        });
-        reply.whenDone(outcome -> {
-            timeout.cancel();
-            result.complete(outcome);
-        });
-        return result;
+        return TimeLimit.within(timers, limit, reply);
     }
 
     /** Adds the agent's own checks to those that have run. Blocks. */

@@ -1,6 +1,7 @@
 package dev.praetor.agent.doctor;
 
 import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.cluster.PeerPortTag;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.NetworkKeys;
@@ -24,6 +25,7 @@ import dev.praetor.protocol.PeeringMethods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -42,6 +44,7 @@ public record FeatureChecks(
         if (!findings.isEmpty()) {
             findings.addAll(grpc(PeerPortTag.servers(pools.get().lan())));
         }
+        heartbeats().ifPresent(findings::addFirst);
         if (dnsInOutage.getAsBoolean()) {
             findings.add(Problem.DNS_USES_LAST_RESULTS.observed(
                     "DNS on " + config.node().name()
@@ -49,6 +52,20 @@ public record FeatureChecks(
                             + " server responds"));
         }
         return findings;
+    }
+
+    /** Returns nothing if this agent gossips. */
+    Optional<Observation> heartbeats() {
+        if (!(pools.get().lan() instanceof HeartbeatPool pool)) {
+            return Optional.empty();
+        }
+        String node = config.node().name();
+        String error = pool.error();
+        if (error.isEmpty() && pool.members().size() > 1) {
+            return Optional.of(Observation.ok("membership", node + " sends heartbeats to the servers"));
+        }
+        return Optional.of(Problem.HEARTBEATS_FAILING.observed("No server accepts the heartbeats of " + node + " ("
+                + (error.isEmpty() ? "none has responded yet" : error) + ")"));
     }
 
     private List<Observation> grpc(List<String> closedToPeers) {

@@ -1,6 +1,7 @@
 package dev.praetor.agent.join;
 
 import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
 import java.util.ArrayList;
@@ -52,14 +53,16 @@ public final class MembershipJobs {
         }
         String node = agent.config().get().node().name();
         String error = running.error();
-        if (!running.isConnected()) {
+        boolean gossips = agent.config().get().get(GossipKeys.LAN_ENABLED);
+        String stored = gossips ? "its server list and gossip keys" : "its server list";
+        if (gossips && !running.isConnected()) {
             return List.of(Problem.GOSSIP_ISOLATED.observed(node + " gossips with too few servers"));
         }
         return List.of(
                 error.isEmpty()
-                        ? Observation.ok("membership", node + " keeps its server list and gossip keys current")
+                        ? Observation.ok("membership", node + " keeps " + stored + " current")
                         : Problem.MEMBERSHIP_NOT_STORED.observed(
-                                node + " cannot store its server list and gossip keys: " + error,
+                                node + " cannot store " + stored + ": " + error,
                                 files.directory().toString()));
     }
 

@@ -20,6 +20,7 @@ public final class Banner {
         NetworkConfig network = config.network();
         NetworkConfig.Ports ports = network.ports();
         boolean server = config.node().server();
+        boolean gossips = config.get(GossipKeys.LAN_ENABLED);
         StringBuilder out = new StringBuilder("==> Starting Consul agent...\n");
         line(out, "Version", "'" + Version.RELEASE + "'");
         line(out, "Build Date", "'" + Version.BUILD_DATE.replace('T', ' ').replace("Z", " +0000 UTC") + "'");
@@ -39,11 +40,14 @@ public final class Banner {
         line(
                 out,
                 "Cluster Addr",
-                network.advertise() + " (LAN: " + ports.serfLan() + ", WAN: " + ports.serfWan() + ")");
-        line(
-                out,
-                "Gossip Encryption",
-                Boolean.toString(!config.get(GossipKeys.ENCRYPT).isEmpty()));
+                network.advertise()
+                        + (gossips ? " (LAN: " + ports.serfLan() + ", WAN: " + ports.serfWan() + ")" : " (no gossip)"));
+        if (gossips) {
+            line(
+                    out,
+                    "Gossip Encryption",
+                    Boolean.toString(!config.get(GossipKeys.ENCRYPT).isEmpty()));
+        }
         line(
                 out,
                 "Auto-Encrypt-TLS",

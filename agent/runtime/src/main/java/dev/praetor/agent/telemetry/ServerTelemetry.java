@@ -11,6 +11,7 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.agentless.AgentlessSettings;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.agentless.CheckTracker;
@@ -20,6 +21,7 @@ import dev.praetor.server.endpoint.health.Protection;
 import dev.praetor.server.peering.PeerStreams;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.config.FindPolicies;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.peering.PeeringTables;
 import java.util.List;
 
@@ -44,6 +46,7 @@ public final class ServerTelemetry implements Runnable {
     private long reportedExpiries;
     private boolean policiesUsed;
     private boolean reportsCleanup;
+    private boolean heartbeatsUsed;
 
     /**
      * Registers the gauges.
@@ -82,7 +85,7 @@ public final class ServerTelemetry implements Runnable {
         }
         List<Member> members = lan.members();
         servers.set(countWithRole(members, Pools.SERVER_ROLE));
-        clients.set(countWithRole(members, "node"));
+        clients.set(countWithRole(members, "node") + collectHeartbeats());
         AutopilotOverview overview = server.serverHealth();
         tolerance.set(overview.failureTolerance());
         healthy.set(overview.healthy() ? 1 : 0);
@@ -94,6 +97,29 @@ public final class ServerTelemetry implements Runnable {
         collectPeerings();
         collectAgentless();
         collectPolicies();
+    }
+
+    /** Returns the number of live agents without gossip. These gauges appear with the first such agent. */
+    private int collectHeartbeats() {
+        int attached = server.heartbeats().attachedAgents();
+        List<HeartbeatAgent> rows =
+                HeartbeatStateModule.list(server.consensus().snapshot().table(HeartbeatStateModule.AGENTS));
+        heartbeatsUsed |= attached > 0 || !rows.isEmpty();
+        if (!heartbeatsUsed) {
+            return 0;
+        }
+        metrics.gauge("praetor.heartbeat.attached").set(attached);
+        reportMembers(rows, MemberStatus.FAILED);
+        reportMembers(rows, MemberStatus.LEFT);
+        return reportMembers(rows, MemberStatus.ALIVE);
+    }
+
+    private int reportMembers(List<HeartbeatAgent> rows, MemberStatus status) {
+        int count = (int)
+                rows.stream().filter(row -> row.status() == status.number()).count();
+        metrics.gauge("praetor.heartbeat.members", new Label("status", status.text()))
+                .set(count);
+        return count;
     }
 
     /** These gauges appear once a service has a policy. */

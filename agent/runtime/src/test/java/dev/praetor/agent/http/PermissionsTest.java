@@ -220,6 +220,7 @@ class PermissionsTest {
                 api,
                 new StandaloneAgent(),
                 () -> Reply.of(Done.DONE),
+                noLeader,
                 null,
                 new AgentTokens(null),
                 metrics,

@@ -53,7 +53,8 @@ record JoinRoutes(List<String> retryJoin, String https) {
         Stream<JoinAddress> named = https.isEmpty()
                 ? retryJoin.stream()
                         .filter(entry -> !DiscoverSpec.isSpec(entry))
-                        .map(entry -> new JoinAddress(JoinAddress.parse(entry, 0).host(), port))
+                        .map(entry ->
+                                new JoinAddress(JoinAddress.parse(entry, 0).host(), port))
                 : Stream.of(JoinAddress.parse(https, port));
         return Stream.concat(named.map(each -> GoHostPort.join(each.host(), each.port())), token.addresses().stream())
                 .distinct()

@@ -37,7 +37,8 @@ class JoinRoutesTest {
         JoinRoutes routes = new JoinRoutes(List.of(), "lb.example:443");
         assertThat(routes.joinAddresses(TOKEN)).startsWith("lb.example:443");
         assertThat(routes.retryJoin(SERVERS)).containsExactly("lb.example:8300", "10.0.0.1:8300", "10.0.0.2:8300");
-        assertThat(new JoinRoutes(List.of("rpc"), "lb.example:443").retryJoin(SERVERS)).containsExactly("rpc");
+        assertThat(new JoinRoutes(List.of("rpc"), "lb.example:443").retryJoin(SERVERS))
+                .containsExactly("rpc");
     }
 
     @ParameterizedTest

@@ -257,7 +257,8 @@ class SetupCommandsTest {
         String server = new JoinToken(true, "dc1", "consul", List.of("127.0.0.1:1"), hash, hash).encode();
         assertThat(run("join", "-no-gossip", server).error()).contains("servers must gossip");
         assertThat(run("join", "-retry-join=lb", client).error()).contains("need -no-gossip");
-        assertThat(run("join", "-no-gossip", "-retry-join=lb:x", client).error()).contains("invalid -retry-join");
+        assertThat(run("join", "-no-gossip", "-retry-join=lb:x", client).error())
+                .contains("invalid -retry-join");
         assertThat(files()).isEmpty();
         Files.writeString(directory.resolve("own.hcl"), "gossip_lan { enabled = true }");
         assertThat(run("join", "-no-gossip", client).error()).contains("conflicts with gossip_lan.enabled = true");

@@ -22,6 +22,12 @@ final class CheckRemedies {
                 : remedy;
     }
 
+    /** Describes the {@code serfHealth} check of an agent without gossip. */
+    static String ofHeartbeats(String node) {
+        return "The agent on node " + node + " has stopped sending heartbeats. Check that it is running and can reach"
+                + " the servers' RPC port (8300 by default), and run `praetor doctor` there.";
+    }
+
     private static String forType(HealthCheck check, boolean agentReachable) {
         String node = check.node();
         if (check.checkId().equals(HealthCheck.SERF_HEALTH)) {

@@ -20,6 +20,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ListCheckServiceNodes;
 import dev.praetor.state.config.FindPolicies;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -86,7 +87,6 @@ public record ExplainHealth(Watches watches, CheckHistory history, Function<Heal
         String time = Instant.ofEpochMilli(since.millis())
                 .truncatedTo(ChronoUnit.SECONDS)
                 .toString();
-        HealthCheck serfCheck = CatalogReads.check(state, check.node(), HealthCheck.SERF_HEALTH);
         String server = probingServer.apply(check);
         return new ExplainedCheck(
                 check.node(),
@@ -100,10 +100,16 @@ public record ExplainHealth(Watches watches, CheckHistory history, Function<Heal
                 check.output(),
                 since.exact() ? time : "",
                 since.exact() ? "" : time,
-                !server.isEmpty()
-                        ? CheckRemedies.probedBy(server, check)
-                        : CheckRemedies.of(check, serfCheck == null || serfCheck.isPassing()),
+                !server.isEmpty() ? CheckRemedies.probedBy(server, check) : remedy(check, state),
                 ServicePolicy.isHeld(check),
                 server);
+    }
+
+    private static String remedy(HealthCheck check, StateSnapshot state) {
+        if (check.checkId().equals(HealthCheck.SERF_HEALTH) && HeartbeatStateModule.contains(state, check.node())) {
+            return CheckRemedies.ofHeartbeats(check.node());
+        }
+        HealthCheck serfCheck = CatalogReads.check(state, check.node(), HealthCheck.SERF_HEALTH);
+        return CheckRemedies.of(check, serfCheck == null || serfCheck.isPassing());
     }
 }

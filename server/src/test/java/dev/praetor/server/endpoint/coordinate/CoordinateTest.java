@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.coordinate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.SeedSource;
+import dev.praetor.consensus.Consensus;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
@@ -13,6 +14,9 @@ import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.coordinate.CoordinateUpdateRequest;
 import dev.praetor.model.coordinate.Coordinates;
 import dev.praetor.model.coordinate.IndexedCoordinates;
+import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
+import dev.praetor.model.heartbeat.HeartbeatAgentsUpdate;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
@@ -23,6 +27,8 @@ import dev.praetor.protocol.CoordinateMethods;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.server.TestServer;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -111,6 +117,28 @@ class CoordinateTest {
         assertThat(server.call(CoordinateMethods.NODE, new NodeSpecificRequest("", "A", "", false, TestServer.DEFAULT))
                         .coordinates())
                 .hasSize(1);
+    }
+
+    @Test
+    void ignoresTheStoredCoordinateOfAnAgentThatNoLongerGossips() {
+        register("a", "b", "c");
+        report("a", "", 9);
+        report("b", "", 1);
+        report("c", "", 0);
+        server.advance(PERIOD);
+        assertThat(near("c")).containsExactly("c", "b", "a");
+
+        AgentDetails agent = new AgentDetails("b", "", "10.0.0.1", "", "", "", Duration.ZERO);
+        HeartbeatAgentsUpdate rows =
+                new HeartbeatAgentsUpdate(List.of(new HeartbeatAgent(agent, HeartbeatAgent.ALIVE, 0, 0)));
+        server.node
+                .consensus()
+                .apply(new Command(HeartbeatStateModule.UPDATE, rows), Consensus.ANY_TERM)
+                .whenDone(_ -> {});
+
+        assertThat(near("c")).containsExactly("c", "a", "b");
+        assertThat(near("b")).containsExactly("b", "a", "c");
+        assertThat(storedNodes()).containsExactly("a", "c");
     }
 
     @Test

@@ -586,7 +586,8 @@ class JoinTest {
         assertThat(EnrolledNode.isIdOf("web1", node.id())).isTrue();
         assertThat(joined.gossipKey()).isEmpty();
         assertThat(joined.retryJoin()).containsExactly("127.0.0.1:8300", "127.0.0.1:8301", "127.0.0.1:8302");
-        assertThat(third.call(JoinMethods.RENEW, proof(JoinMethods.RENEW, joined))).contains("CERTIFICATE");
+        assertThat(third.call(JoinMethods.RENEW, proof(JoinMethods.RENEW, joined)))
+                .contains("CERTIFICATE");
         assertThat(third.rejection(RecoveryMethods.GOSSIP_ACCESS, proof(RecoveryMethods.GOSSIP_ACCESS, joined)))
                 .contains("joined without gossip");
 
@@ -601,6 +602,7 @@ class JoinTest {
         JoinToken token = token(true, 1);
         assertThat(server.rejection(JoinMethods.ENROLL, new JoinRequest(token.secret(), "s4", csr(), 8501, true)))
                 .contains("servers must gossip");
-        assertThat(server.call(JoinMethods.ENROLL, request(token, "s4")).server()).isTrue();
+        assertThat(server.call(JoinMethods.ENROLL, request(token, "s4")).server())
+                .isTrue();
     }
 }

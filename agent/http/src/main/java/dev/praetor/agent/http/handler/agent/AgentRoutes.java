@@ -104,6 +104,7 @@ public final class AgentRoutes {
             LocalApi api,
             AgentDescription agent,
             Supplier<? extends Reply<?>> pools,
+            Router router,
             @Nullable Router enrollment,
             AgentTokens tokens,
             Metrics metrics,
@@ -113,6 +114,7 @@ public final class AgentRoutes {
             Reload.Action reload) {
         AclGuard guard = api.guard();
         CommonParameters parameters = api.parameters();
+        RemoteMembers remote = new RemoteMembers(router, api.timers(), blocking);
         routes.get("/v1/agent/self", "Read the agent's configuration and status")
                 .returns(Self.class)
                 .onWorker()
@@ -127,7 +129,7 @@ public final class AgentRoutes {
                 .query(FILTER, "wan=1 builds")
                 .returns(MemberView[].class, Void.class)
                 .onWorker()
-                .handler(guard.withPermissions(GossipReadyGate.before(pools, new Members(parameters, agent))));
+                .handler(guard.withPermissions(GossipReadyGate.before(pools, new Members(parameters, agent, remote))));
         routes.get("/v1/agent/metrics", "Read the agent's metrics")
                 .query("format=prometheus")
                 .returns(MetricsRead.class)
@@ -151,7 +153,7 @@ public final class AgentRoutes {
         routes.put("/v1/agent/force-leave/{node}", "Mark a failed member as left")
                 .query("prune wan")
                 .handler(guard.operatorWrite(
-                        new GossipReadyGate(pools, new ForceLeaveHandler(parameters, agent, enrollment))));
+                        new GossipReadyGate(pools, new ForceLeaveHandler(parameters, agent, remote, enrollment))));
         routes.put("/v1/agent/token/{type}", "Set one of the agent's tokens")
                 .body(AgentTokenBody.class)
                 .handler(guard.requireAclsEnabled(guard.agentWrite(new TokenUpdate(tokens, blocking))));

@@ -9,6 +9,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.cluster.ForceLeave;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
+import dev.praetor.model.heartbeat.ForceLeaveRequest;
 import dev.praetor.model.removal.RemoveRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.JoinMethods;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public record ForceLeaveHandler(
         CommonParameters parameters,
         AgentDescription agent,
+        RemoteMembers remote,
         @Nullable Router enrollment) implements Handler {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent");
@@ -49,7 +51,7 @@ public record ForceLeaveHandler(
         } else if (prune && enrollment != null) {
             left = revokeAndPrune(enrollment, forceLeave, request);
         } else {
-            left = forceLeave.inBothPools(name, prune);
+            left = leave(forceLeave, request, prune);
         }
         return left.map(found -> {
             if (found) {
@@ -62,7 +64,7 @@ public record ForceLeaveHandler(
         });
     }
 
-    /** Revokes first, while the leader can still tell whether the node is alive. Pruning needs no leader. */
+    /** Revokes first, while the leader can still tell whether the node is alive. Pruning in a pool needs no leader. */
     private Reply<Boolean> revokeAndPrune(Router router, ForceLeave forceLeave, Request request) {
         String name = request.argumentText();
         RemoveRequest removal = new RemoveRequest(
@@ -72,9 +74,15 @@ public record ForceLeaveHandler(
                 .otherwise(cause -> switch (ErrorCode.of(cause)) {
                     case CONFLICT -> Reply.failed(new HttpError(409, ErrorMessages.original(cause)));
                     case PERMISSION_DENIED, TOKEN_NOT_FOUND -> Reply.failed(cause);
-                    default -> forceLeave.inBothPools(name, true).then(_ -> Reply.failed(notRevoked(cause)));
+                    default -> leave(forceLeave, request, true).then(_ -> Reply.failed(notRevoked(cause)));
                 })
-                .then(revoked -> forceLeave.inBothPools(name, true).map(found -> found || revoked));
+                .then(revoked -> leave(forceLeave, request, true).map(found -> found || revoked));
+    }
+
+    private Reply<Boolean> leave(ForceLeave local, Request request, boolean prune) {
+        WriteRequest token = new WriteRequest(parameters.token(request));
+        return remote.forceLeave(
+                local, new ForceLeaveRequest("", request.argumentText(), prune, token), parameters.caller(request));
     }
 
     private static HttpError notRevoked(Throwable cause) {
