@@ -79,6 +79,7 @@ public final class ClientReads implements AutoCloseable {
         LastResults last = enabled && !deniesInOutage
                 ? new LastResults(
                         agent,
+                        new TokenWatches(remote, agent.datacenter(), agent.timers()),
                         config.remoteAcls().ttls().token(),
                         HeapShare.LAST_DNS_RESULTS.bytes(),
                         outage::isOngoing)

@@ -65,13 +65,15 @@ final class LastResults implements AutoCloseable {
 
     private final Set<String> resolving = ConcurrentHashMap.newKeySet();
     private final ClientReads.Context agent;
+    private final TokenWatches watches;
     private final long maxResultBytes;
     private final BooleanSupplier inOutage;
     private volatile boolean closed;
 
     /** @param tokenTtl how long the agent caches a token's permissions */
-    LastResults(ClientReads.Context agent, Duration tokenTtl, long maxBytes, BooleanSupplier inOutage) {
+    LastResults(ClientReads.Context agent, TokenWatches watches, Duration tokenTtl, long maxBytes, BooleanSupplier inOutage) {
         this.agent = agent;
+        this.watches = watches;
         this.inOutage = inOutage;
         maxResultBytes = maxBytes / 2;
         Duration tokenInterval = Duration.ofSeconds(Math.clamp(tokenTtl.toSeconds() / 3, 1, 60));
@@ -100,8 +102,7 @@ final class LastResults implements AutoCloseable {
 
     /** @param previous the result that this one replaces, which saves measuring the parts that they share */
     void put(Key key, Object value, @Nullable Result previous) {
-        boolean isNewToken = !tokens.containsKey(key.token());
-        if (isNewToken && tokens.size() >= MAX_TOKENS) {
+        if (!tokens.containsKey(key.token()) && tokens.size() >= MAX_TOKENS) {
             return;
         }
         long bytes = previous != null && hasSameInstances(previous.value(), value)
@@ -112,7 +113,8 @@ final class LastResults implements AutoCloseable {
         if (bytes > maxResultBytes || !results.putIfRoom(key, result, bytes, _ -> true)) {
             results.remove(key);
         }
-        if (isNewToken && tokens.putIfAbsent(key.token(), UNRESOLVED) == null) {
+        // This comes last, so that a concurrent forget cannot leave a result whose token is never checked.
+        if (tokens.putIfAbsent(key.token(), UNRESOLVED) == null) {
             checkToken(key.token());
         }
     }
@@ -160,6 +162,7 @@ final class LastResults implements AutoCloseable {
         if (tokens.remove(token) != null) {
             removeIf(result -> result.key().token().equals(token));
         }
+        watches.stop(token);
     }
 
     private void removeIf(Predicate<Result> filter) {
@@ -196,6 +199,8 @@ final class LastResults implements AutoCloseable {
                 && !previous.equals(authorizer.fingerprint())
                 && !readsAll) {
             forget(token);
+        } else if (previous != null && granted.hasToken() && !closed && !inOutage.getAsBoolean()) {
+            watches.start(token, () -> forget(token));
         }
     }
 
@@ -214,6 +219,7 @@ final class LastResults implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        tokens.keySet().forEach(watches::stop);
         removeIf(_ -> true);
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
@@ -73,6 +74,7 @@ final class DnsFallbackTest {
             .allowStale(true)
             .maxStaleDuration(Duration.ofDays(1))
             .build();
+    private final List<PendingReply<?>> tokenReads = new ArrayList<>();
     private ServerOutage outage;
     private DnsFallback dns;
 
@@ -105,7 +107,7 @@ final class DnsFallbackTest {
                 timers,
                 new Random(1));
         outage = new ServerOutage(() -> current, all, probe, timers, agent.random());
-        LastResults results = new LastResults(agent, Duration.ofSeconds(30), 50_000, outage::isOngoing);
+        LastResults results = new LastResults(agent, new TokenWatches(this::readToken, "dc1", timers), Duration.ofSeconds(30), 50_000, outage::isOngoing);
         dns = new DnsFallback(outage.observing(this::callServer), results, outage, agent);
     }
 
@@ -128,6 +130,12 @@ final class DnsFallbackTest {
                 }
             });
         }
+        return reply;
+    }
+
+    private <Q, R> Reply<RpcResponse<R>> readToken(Method<Q, R> method, Q request, Caller caller) {
+        PendingReply<RpcResponse<R>> reply = new PendingReply<>();
+        tokenReads.add(reply);
         return reply;
     }
 
@@ -241,6 +249,18 @@ final class DnsFallbackTest {
         } else {
             timers.advance(Duration.ofSeconds(10));
         }
+        setAll(Health.KILLED);
+        resolveNode("n1");
+        assertThat(resolve("web", 0)).startsWith("No server responds");
+    }
+
+    @Test
+    void aDeletionIsNoticedWhileThePermissionsAreStillCached() {
+        resolve("web", 0);
+        tokenReads.removeFirst().fail(new RpcException("connection reset"));
+        timers.advance(Duration.ofSeconds(30));
+        assertThat(tokenReads).hasSize(1);
+        tokenReads.removeFirst().fail(unknownToken());
         setAll(Health.KILLED);
         resolveNode("n1");
         assertThat(resolve("web", 0)).startsWith("No server responds");

@@ -511,6 +511,27 @@ final class LocalReadsTest {
     }
 
     @Test
+    void aWatchReportsThatItsTokenWasDeleted() {
+        ACLToken token = token(setPolicy("", "narrow", READ_ONE_NODE));
+        Queue<Long> indexes = new ConcurrentLinkedQueue<>();
+        Router recording = new Router() {
+            @Override
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                indexes.add(method.routing().optionsOf(request).minQueryIndex());
+                return server.call(method, request, caller);
+            }
+        };
+        new TokenWatches(recording, "dc1", timers).start(token.secretId(), () -> denied.add("deleted"));
+        until(() -> {
+            timers.advance(Duration.ofMillis(100));
+            return indexes.size() == 2;
+        });
+        assertThat(denied).isEmpty();
+        call(server, AclMethods.TOKEN_DELETE, new ACLTokenDeleteRequest(token.accessorId(), "", AS_ROOT));
+        until(() -> denied.contains("deleted"));
+    }
+
+    @Test
     void onlyStaleReadsAreLocalAndAnIdleViewCloses() {
         warm(local, query("web", ROOT).build());
         assertThat(isLocal(
