@@ -1,5 +1,7 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.model.query.PreparedQueryExecuteRequest;
+import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
@@ -55,7 +57,7 @@ final class DnsFallback implements Router {
         if (options == null || !options.allowStale()) {
             return router.call(method, request, caller);
         }
-        LastResults.Key key = new LastResults.Key(method.name(), request, options.token());
+        LastResults.Key key = new LastResults.Key(method.name(), withoutClient(request), options.token());
         if (outage.isOngoing()) {
             return lastResult(key, options);
         }
@@ -75,6 +77,20 @@ final class DnsFallback implements Router {
                     // The read itself will complete the reply, unless it has already failed.
                     case CURRENT_SERVER -> failure == null ? new PendingReply<>() : Reply.failed(failure);
                 }));
+    }
+
+    /** A prepared query names the DNS client, which affects only the order. Its last result serves every client. */
+    private static Object withoutClient(Object request) {
+        return request instanceof PreparedQueryExecuteRequest query
+                ? new PreparedQueryExecuteRequest(
+                        query.datacenter(),
+                        query.queryIdOrName(),
+                        query.limit(),
+                        query.connect(),
+                        QuerySourceCodec.ZERO,
+                        query.agent(),
+                        query.options())
+                : request;
     }
 
     private <R> void record(

@@ -2,6 +2,10 @@ package dev.praetor.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.model.query.PreparedQueryExecuteRequest;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.model.request.QuerySource;
+import dev.praetor.protocol.QueryMethods;
 import java.util.ArrayList;
 import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
@@ -120,7 +124,7 @@ final class DnsFallbackTest {
     private <Q, R> Reply<RpcResponse<R>> callServer(Method<Q, R> method, Q request, Caller caller) {
         PendingReply<RpcResponse<R>> reply = new PendingReply<>();
         Node node = new NodeBuilder().node("N1").address(address).build();
-        Object found = new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, null, null)), META);
+        Object found = request instanceof PreparedQueryExecuteRequest ? method.replyCodec().zero() : new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, null, null)), META);
         if (health.get(current) == Health.UP) {
             timers.schedule(readTime, () -> {
                 if (authorizer == null) {
@@ -224,6 +228,19 @@ final class DnsFallbackTest {
         options = QueryOptionsBuilder.from(options).token("other").build();
         assertThat(resolveNode("n1")).startsWith("No server responds");
         assertThat(resolve("web", 0)).startsWith("No server responds");
+    }
+
+    @Test
+    void aPreparedQueryResolvesForClientsThatNeverAskedForIt() {
+        Function<String, String> resolveFrom = client -> {
+            QuerySource source = new QuerySource("", "", "", "", false, client);
+            PreparedQueryExecuteRequest request =
+                    new PreparedQueryExecuteRequest("", "web", 0, false, source, QuerySourceCodec.ZERO, options);
+            return within(300, QueryMethods.EXECUTE, request, _ -> "resolved");
+        };
+        resolveFrom.apply("10.1.0.1");
+        setAll(Health.KILLED);
+        assertThat(resolveFrom.apply("10.1.0.2")).isEqualTo("resolved");
     }
 
     @Test
