@@ -35,6 +35,9 @@ final class LocalView {
     /** How often HTTP reads check the token's permissions, which the agent caches for {@code acl.token_ttl}. */
     private static final Duration PERMISSIONS_INTERVAL = Duration.ofSeconds(10);
 
+    /** The oldest result for HTTP. By default, consul-template repeats a read on the leader if it is any older. */
+    private static final Duration MAX_HTTP_AGE = Duration.ofSeconds(2);
+
     /** The dependencies shared by all local views of an agent. */
     record Context(
             StreamedHealth streams,
@@ -47,8 +50,9 @@ final class LocalView {
      *
      * @param snapshot the stream's snapshot that preceded the read. A change of permissions causes a new one
      * @param form {@code null} if ACLs hid instances, or there was no memory for it
+     * @param empty whether the read returned no instances
      */
-    private record Reference(int snapshot, @Nullable ServerForm form) {}
+    private record Reference(int snapshot, @Nullable ServerForm form, boolean empty) {}
 
     private final Context context;
     private final ViewKey key;
@@ -122,13 +126,21 @@ final class LocalView {
     /** A bound of zero means none over HTTP, but accepts only the leader's results for DNS. */
     private static Duration maxStale(ServiceSpecificRequest request, boolean forDns) {
         Duration bound = request.options().maxStaleDuration();
-        return (forDns || bound.isPositive()) && bound.compareTo(StreamContact.MAX_AGE) < 0
-                ? bound
-                : StreamContact.MAX_AGE;
+        Duration limit = forDns ? StreamContact.MAX_AGE : MAX_HTTP_AGE;
+        return (forDns || bound.isPositive()) && bound.compareTo(limit) < 0 ? bound : limit;
     }
 
     private @Nullable KnownInstances permitted(HealthView.Live live, long now) {
-        return reference(live, now) == null ? null : live.state();
+        Reference known = reference(live, now);
+        if (known == null) {
+            return null;
+        }
+        // Older Consul servers return no proxies to a token that cannot read their destination, but do stream them.
+        if (key.connect() && known.empty() && !live.state().instances().isEmpty()) {
+            readReference(live.snapshot(), now);
+            return null;
+        }
+        return live.state();
     }
 
     private @Nullable KnownInstances exact(HealthView.Live live, long now) {
@@ -186,7 +198,7 @@ final class LocalView {
         memory.release(charged);
         boolean fits = form != null && memory.tryReserve(form.bytes());
         charged = fits && form != null ? form.bytes() : 0;
-        reference = new Reference(snapshot, fits ? form : null);
+        reference = new Reference(snapshot, fits ? form : null, Lists.orEmpty(read.nodes()).isEmpty());
         return true;
     }
 

@@ -131,6 +131,9 @@ final class LocalReadsTest {
 
     private volatile boolean frozen;
 
+    /** Whether the server responds to a denied read with an empty result, as older Consul servers do. */
+    private volatile boolean hidesDenials;
+
     /** If set, the server reports its leader contact only over RPC, as Consul does. */
     private volatile @Nullable QueryMeta consulContact;
 
@@ -171,6 +174,9 @@ final class LocalReadsTest {
                 boolean wantsIndex = request instanceof AddressedWrite write
                         && write.writeRequest().reportIndex() != null;
                 return server.call(method, request, caller)
+                        .otherwise(cause -> hidesDenials
+                                ? Reply.of(new RpcResponse<>(method.replyCodec().zero(), Encodings.NONE))
+                                : Reply.failed(cause))
                         .map(response -> wantsIndex ? response : new RpcResponse<>(response.value(), Encodings.NONE));
             }
         };
@@ -458,6 +464,7 @@ final class LocalReadsTest {
         assertThat(sentReads.remove().allowStale()).isFalse();
 
         timers.advance(Duration.ofSeconds(2));
+        warm(local, db);
         call(
                 local,
                 CatalogMethods.DEREGISTER,
@@ -476,11 +483,12 @@ final class LocalReadsTest {
                 .options(stale(ROOT).maxStaleDuration(Duration.ofSeconds(2)).build())
                 .build();
         timers.advance(Duration.ofMillis(2100));
-        assertThat(isLocal(local, bounded)).isFalse();
-        assertThat(call(local, HealthMethods.SERVICE_NODES, web).meta().lastContact())
+        assertThat(isLocal(local::callForDns, bounded)).isFalse();
+        assertThat(isLocal(local, web)).isFalse();
+        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web).meta().lastContact())
                 .isGreaterThan(Duration.ofSeconds(2));
         timers.advance(Duration.ofSeconds(3));
-        assertThat(isLocal(local, web)).isFalse();
+        assertThat(isLocal(local::callForDns, web)).isFalse();
     }
 
     @Test
@@ -497,6 +505,25 @@ final class LocalReadsTest {
         for (int read = 0; read < 20; read++) {
             assertThat(isLocal(local, web)).isFalse();
         }
+    }
+
+    @Test
+    void dnsListsNoProxiesThatAnOlderConsulServerHides() {
+        hidesDenials = true;
+        write(server, CatalogMethods.REGISTER, """
+            'Node': 'a', 'Address': '10.0.0.1',
+            'Service': {'Service': 'proxy', 'Kind': 'connect-proxy', 'Port': 1, 'Proxy': {'DestinationServiceName': 'web'}}\
+            """);
+        String rules = "service \"proxy\" { policy = \"read\" } node \"a\" { policy = \"read\" }";
+        String token = token(setPolicy("", "proxy", rules)).secretId();
+        ServiceSpecificRequest proxies = query("web", token).connect(true).build();
+        sentReads.clear();
+        until(() -> {
+            timers.advance(Duration.ofMillis(50));
+            assertThat(describe(local::callForDns, proxies, false)).isEqualTo("[]");
+            // Only reference reads have no age limit.
+            return sentReads.stream().filter(read -> read.maxStaleDuration().isZero()).count() >= 3;
+        });
     }
 
     @Test
