@@ -3,6 +3,7 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.net.http.HttpHeaders;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.DefaultDenyAgents;
@@ -104,6 +105,13 @@ final class ClientStreamsTest {
         return response.headers().firstValue("X-Consul-Index").orElseThrow();
     }
 
+    /** Omits the length too, because a dev agent indents its JSON. */
+    private static HttpHeaders staleHeaders(TestAgent agent) {
+        return HttpHeaders.of(
+                agent.get(WEB + "?stale").headers().map(),
+                (name, _) -> !name.matches("(?i)Date|Content-Length|X-Consul-LastContact"));
+    }
+
     private static void assertStreamed(HttpResponse<String> response) {
         assertThat(response.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
     }
@@ -163,6 +171,10 @@ final class ClientStreamsTest {
                         .untilAsserted(
                                 () -> assertThat(client.get(WEB + "?stale").body())
                                         .isEqualTo(client.get(WEB).body()));
+            }
+            if (pair == Pair.OURS_AND_OURS) {
+                await().pollDelay(Duration.ZERO)
+                        .untilAsserted(() -> assertThat(staleHeaders(client)).isEqualTo(staleHeaders(server)));
             }
         }
         assertThat(instances(client.get(WEB + "?cached"))).isEqualTo(List.of());

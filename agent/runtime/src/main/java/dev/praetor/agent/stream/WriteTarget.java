@@ -1,10 +1,7 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.base.Lists;
-import dev.praetor.model.agentless.Agentless;
-import dev.praetor.model.agentless.CheckHeartbeat;
-import dev.praetor.model.agentless.ClusterDeregistration;
-import dev.praetor.model.agentless.ClusterRegistration;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
@@ -52,7 +49,8 @@ record WriteTarget(int node, int serviceId, int checkId, int service, int destin
             AclMethods.LOGOUT.name(),
             ConfigMethods.APPLY.name(),
             ConfigMethods.APPLY_BATCH.name(),
-            ConfigMethods.DELETE.name());
+            ConfigMethods.DELETE.name(),
+            HistoryMethods.ROLLBACK.name());
 
     /** Returns the targets of an RPC, which are empty unless it can change the result of a health query. */
     static List<WriteTarget> of(Method<?, ?> method, Object request) {
@@ -64,11 +62,6 @@ record WriteTarget(int node, int serviceId, int checkId, int service, int destin
                 Lists.orEmpty(transaction.ops()).stream()
                         .flatMap(operation -> Stream.ofNullable(of(operation)))
                         .toList();
-            case ClusterRegistration register ->
-                List.of(instance(Agentless.NODE, register.serviceId(), register.service()));
-            case ClusterDeregistration removal -> List.of(instance(Agentless.NODE, removal.serviceId(), null));
-            case CheckHeartbeat heartbeat ->
-                List.of(new WriteTarget(hash(Agentless.NODE), NONE, hash(heartbeat.checkId()), NONE, NONE));
             default -> GLOBAL_WRITES.contains(method.name()) ? List.of(EVERYTHING) : List.of();
         };
     }

@@ -3,6 +3,8 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.protocol.TxnMethods;
+import org.junit.jupiter.params.provider.ValueSource;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.HeapPool;
@@ -472,6 +474,24 @@ final class LocalReadsTest {
         sentReads.clear();
         assertThat(call(local, HealthMethods.SERVICE_NODES, db).nodes()).isEmpty();
         assertThat(sentReads.remove().minAppliedIndex()).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'Service': {'Verb': 'set', 'Node': 'a', 'Service': {'ID': 'web-2', 'Service': 'web'}}",
+                "'Service': {'Verb': 'set', 'Node': 'a', 'Service': {'ID': 'web', 'Service': 'renamed'}}",
+                "'Service': {'Verb': 'delete', 'Node': 'a', 'Service': {'ID': 'web', 'Service': 'web'}}",
+                "'Check': {'Verb': 'delete', 'Check': {'Node': 'a', 'CheckID': 'web'}}",
+                "'Node': {'Verb': 'delete', 'Node': {'Node': 'a'}}"
+            })
+    void aTransactionIsVisibleAlthoughTheStreamLags(String operation) {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        warm(local, web);
+        String before = describe(local, web, true);
+        lagging = true;
+        write(local, TxnMethods.APPLY, "'Ops': [{" + operation + "}]");
+        assertThat(describe(local, web, true)).isNotEqualTo(before).isEqualTo(describe(server, web, true));
     }
 
     @Test
