@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import java.util.HashMap;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.ResponseListener;
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes gRPC calls to the current server over one connection. When the server changes, new calls use the new connection
- * and in-flight calls stay on the old. Thread-safe. The lock is not held during callbacks.
+ * and in-flight calls stay on the old. A server that becomes current again gets no second connection while its first is
+ * open, because streams outlive many changes of server. Thread-safe. The lock is not held during callbacks.
  */
 final class ServerStreams implements AutoCloseable {
 
@@ -33,6 +35,10 @@ final class ServerStreams implements AutoCloseable {
 
     @GuardedBy("this")
     private @Nullable Link current;
+
+    /** The links that have not ended. All but the current one close after their last call. */
+    @GuardedBy("this")
+    private final Map<ServerAddress, Link> links = new HashMap<>();
 
     @GuardedBy("this")
     private boolean closed;
@@ -62,7 +68,6 @@ final class ServerStreams implements AutoCloseable {
         private final ServerAddress server;
         private final Set<Attempt> waiting = new LinkedHashSet<>();
         private @Nullable ClientConnection connection;
-        private boolean ended;
 
         Link(ServerAddress server) {
             this.server = server;
@@ -76,13 +81,13 @@ final class ServerStreams implements AutoCloseable {
                 observer.connectionClosed();
                 end();
             });
-            boolean alreadyClosed;
+            boolean obsolete;
             synchronized (ServerStreams.this) {
                 connection = created;
-                alreadyClosed = closed;
+                obsolete = closed || !equals(current);
             }
             startWaiting(created);
-            if (alreadyClosed) {
+            if (obsolete) {
                 created.retire();
             }
         }
@@ -97,7 +102,7 @@ final class ServerStreams implements AutoCloseable {
 
         private void end() {
             synchronized (ServerStreams.this) {
-                ended = true;
+                links.remove(server, this);
             }
         }
 
@@ -141,26 +146,27 @@ final class ServerStreams implements AutoCloseable {
      * later.
      */
     private @Nullable ClientConnection connection(ServerAddress server, Attempt attempt) {
-        ClientConnection old = null;
-        Link created;
+        ClientConnection old;
+        ClientConnection established;
+        Link link;
+        boolean isNew;
         synchronized (this) {
-            Link existing = current;
-            if (existing != null && !existing.ended && existing.server.equals(server)) {
-                if (existing.connection == null) {
-                    attempt.await(existing);
-                }
-                return existing.connection;
+            isNew = !links.containsKey(server);
+            link = links.computeIfAbsent(server, Link::new);
+            old = current == null || current.equals(link) ? null : current.connection;
+            current = link;
+            established = link.connection;
+            if (established == null) {
+                attempt.await(link);
             }
-            old = existing == null ? null : existing.connection;
-            created = new Link(server);
-            attempt.await(created);
-            current = created;
         }
         if (old != null) {
             old.retire();
         }
-        dialer.dial(server, PortProtocol.GRPC, created);
-        return null;
+        if (isNew) {
+            dialer.dial(server, PortProtocol.GRPC, link);
+        }
+        return established;
     }
 
     /** A call that may not have its connection yet. */

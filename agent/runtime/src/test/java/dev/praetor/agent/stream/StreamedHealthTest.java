@@ -3,6 +3,8 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import dev.praetor.grpc.ResponseListener;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.MessageWriter;
@@ -253,6 +255,27 @@ final class StreamedHealthTest {
             assertThat(read("service" + count, 1, false)).isNotDone();
         }
         assertThat(queries).hasSizeBetween(50, 90);
+    }
+
+    @Test
+    void keepsOneConnectionPerServerHoweverOftenTheCurrentOneChanges() throws IOException {
+        InetSocketAddress address = port.bind(new InetSocketAddress("127.0.0.1", 0));
+        AtomicInteger calls = new AtomicInteger();
+        try (ServerStreams streams = new ServerStreams(
+                new Dialer(loops, TransportSecurity.PLAIN),
+                () -> new ServerAddress("dc1", "s" + calls.getAndIncrement() % 2, address, false))) {
+            for (int count = 0; count < 6; count++) {
+                streams.call(ServerMethods.SUBSCRIBE, new ViewKey("web", false, "").request("dc1"), new ResponseListener() {
+                    @Override
+                    public void message(byte[] message) {}
+
+                    @Override
+                    public void ended(Status status) {}
+                });
+                next(subscriptions);
+            }
+            assertThat(port.connectionsOf(address.getAddress())).isEqualTo(2);
+        }
     }
 
     @Test

@@ -103,7 +103,7 @@ public final class ClientConnection {
         return call;
     }
 
-    /** Closes the connection once it has no calls. The caller must not start new ones. Thread-safe. */
+    /** Closes the connection once it has no calls. A call that starts after that fails. Thread-safe. */
     public void retire() {
         onLoop(client::retire);
     }
