@@ -1,5 +1,6 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.telemetry.CountedRouter;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.acl.LocalPermissions;
@@ -86,8 +87,13 @@ final class AgentContext {
         access = AccessControl.install(config, metrics, lifecycle);
         tokens = access.tokens();
         permissions = access.permissions(core);
-        router =
-                new MeteredRouter(new DeferredCore(core), metrics, config.node().name());
+        router = metered(new DeferredCore(core));
+    }
+
+    /** Adds the {@code client.*} metrics. A client agent serves some calls itself, so its core counts the RPCs. */
+    Router metered(Router toCore) {
+        Router counted = config.node().server() ? new CountedRouter(toCore, metrics) : toCore;
+        return new MeteredRouter(counted, metrics, config.node().name());
     }
 
     RuntimeConfig current() {

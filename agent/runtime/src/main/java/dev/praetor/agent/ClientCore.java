@@ -1,5 +1,6 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.telemetry.CountedRouter;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.HeartbeatPool;
@@ -99,7 +100,7 @@ record ClientCore(
         ClientReads reads = new ClientReads(
                 config,
                 new ClientReads.Context(datacenter, agent.permissions, agent.metrics, time.clock(), timers, random),
-                new ClientReads.Servers(router, dialer, connectionPool, servers, servers),
+                new ClientReads.Servers(new CountedRouter(router, agent.metrics), dialer, connectionPool, servers, servers),
                 GrpcTelemetry.ofClient(agent.metrics));
         return new ClientCore(
                 loops,

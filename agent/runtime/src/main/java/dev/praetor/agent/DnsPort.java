@@ -10,7 +10,6 @@ import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.start.StartException;
-import dev.praetor.agent.telemetry.MeteredRouter;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.protocol.Router;
@@ -36,7 +35,7 @@ final class DnsPort {
 
     static DnsServer install(AgentContext agent, DnsSettings initial, AgentCache cache) {
         String node = agent.config.node().name();
-        Router router = new MeteredRouter(new DeferredCore(agent.core)::callForDns, agent.metrics, node);
+        Router router = agent.metered(new DeferredCore(agent.core)::callForDns);
         DnsServer server = new DnsServer(initial, router, agent.tokens::ofDns, cache, agent.metrics, node, agent.clock);
         DnsPort port = new DnsPort(server);
         agent.lifecycle.onStart(Start.LISTEN, () -> port.open(agent.config.network()));

@@ -13,13 +13,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts the agent's RPCs to its servers in {@code client.*} (metrics.md). Thread-safe; the map does not change after
+ * Counts the agent's calls by method in {@code client.api.*} (metrics.md). Thread-safe; the map does not change after
  * construction.
  */
 public final class MeteredRouter implements Router {
 
     private final Router router;
-    private final Sample calls;
     private final Map<String, Api> countersByMethod = new HashMap<>();
 
     /** The counters of one method. */
@@ -29,7 +28,6 @@ public final class MeteredRouter implements Router {
     public MeteredRouter(Router router, Metrics metrics, String nodeName) {
         this.router = router;
         Label node = new Label("node", nodeName);
-        calls = metrics.counter("client.rpc");
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.metrics().clientCounter();
             if (name != null) {
@@ -44,7 +42,6 @@ public final class MeteredRouter implements Router {
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        calls.increment();
         Reply<RpcResponse<R>> reply = router.call(method, request, caller);
         Api api = countersByMethod.get(method.name());
         if (api == null) {
