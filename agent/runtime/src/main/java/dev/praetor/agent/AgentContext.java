@@ -1,6 +1,5 @@
 package dev.praetor.agent;
 
-import dev.praetor.agent.telemetry.CountedRouter;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.acl.LocalPermissions;
@@ -9,6 +8,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
+import dev.praetor.agent.telemetry.CountedRouter;
 import dev.praetor.agent.telemetry.MeteredRouter;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.base.Version;

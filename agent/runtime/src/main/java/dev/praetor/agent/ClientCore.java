@@ -1,6 +1,5 @@
 package dev.praetor.agent;
 
-import dev.praetor.agent.telemetry.CountedRouter;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.HeartbeatPool;
@@ -10,6 +9,7 @@ import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.limit.ThrottledRouter;
 import dev.praetor.agent.stream.ClientReads;
 import dev.praetor.agent.stream.ConsulPeering;
+import dev.praetor.agent.telemetry.CountedRouter;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.go.GoAddress;
@@ -100,7 +100,8 @@ record ClientCore(
         ClientReads reads = new ClientReads(
                 config,
                 new ClientReads.Context(datacenter, agent.permissions, agent.metrics, time.clock(), timers, random),
-                new ClientReads.Servers(new CountedRouter(router, agent.metrics), dialer, connectionPool, servers, servers),
+                new ClientReads.Servers(
+                        new CountedRouter(router, agent.metrics), dialer, connectionPool, servers, servers),
                 GrpcTelemetry.ofClient(agent.metrics));
         return new ClientCore(
                 loops,

@@ -3,7 +3,6 @@ package dev.praetor.interop.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.net.http.HttpHeaders;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.DefaultDenyAgents;
@@ -12,6 +11,7 @@ import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

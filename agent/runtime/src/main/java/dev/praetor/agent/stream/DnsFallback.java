@@ -1,7 +1,5 @@
 package dev.praetor.agent.stream;
 
-import dev.praetor.model.query.PreparedQueryExecuteRequest;
-import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
@@ -9,10 +7,12 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.Method;

@@ -71,7 +71,12 @@ final class LastResults implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param tokenTtl how long the agent caches a token's permissions */
-    LastResults(ClientReads.Context agent, TokenWatches watches, Duration tokenTtl, long maxBytes, BooleanSupplier inOutage) {
+    LastResults(
+            ClientReads.Context agent,
+            TokenWatches watches,
+            Duration tokenTtl,
+            long maxBytes,
+            BooleanSupplier inOutage) {
         this.agent = agent;
         this.watches = watches;
         this.inOutage = inOutage;

@@ -198,7 +198,8 @@ final class LocalView {
         memory.release(charged);
         boolean fits = form != null && memory.tryReserve(form.bytes());
         charged = fits && form != null ? form.bytes() : 0;
-        reference = new Reference(snapshot, fits ? form : null, Lists.orEmpty(read.nodes()).isEmpty());
+        reference = new Reference(
+                snapshot, fits ? form : null, Lists.orEmpty(read.nodes()).isEmpty());
         return true;
     }
 

@@ -1,6 +1,5 @@
 package dev.praetor.agent.stream;
 
-import java.util.HashMap;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.ResponseListener;
@@ -16,6 +15,7 @@ import dev.praetor.rpc.client.DialListener;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.route.ServerClient;
 import io.netty.channel.Channel;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

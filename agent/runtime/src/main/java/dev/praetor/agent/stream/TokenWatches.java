@@ -105,7 +105,8 @@ final class TokenWatches {
                     if (found.token() == null) {
                         end(true);
                     } else {
-                        timers.schedule(PAUSE, () -> query(Math.max(1, found.meta().index())));
+                        timers.schedule(
+                                PAUSE, () -> query(Math.max(1, found.meta().index())));
                     }
                 }
                 case Outcome.Failure<RpcResponse<ACLTokenResponse>>(Throwable cause) ->

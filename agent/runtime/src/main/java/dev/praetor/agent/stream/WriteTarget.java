@@ -1,6 +1,5 @@
 package dev.praetor.agent.stream;
 
-import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
@@ -14,6 +13,7 @@ import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
 import java.util.ArrayList;
 import java.util.List;

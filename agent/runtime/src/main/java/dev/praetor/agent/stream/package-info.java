@@ -38,6 +38,9 @@
  * result, and uses it only while {@code ServerOutage} finds that no server responds. The invariant is that a reachable
  * server always decides what a token may see. A timeout on the read itself would break that, because a read is also slow
  * if one server is frozen or another datacenter is far away.
+ *
+ * <p>No server can reject a token during an outage, so the agent must learn of a deletion beforehand.
+ * {@code TokenWatches} does that.
  */
 @NullMarked
 package dev.praetor.agent.stream;

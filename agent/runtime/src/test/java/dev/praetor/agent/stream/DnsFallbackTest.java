@@ -2,11 +2,6 @@ package dev.praetor.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.model.query.PreparedQueryExecuteRequest;
-import dev.praetor.model.request.QuerySourceCodec;
-import dev.praetor.model.request.QuerySource;
-import dev.praetor.protocol.QueryMethods;
-import java.util.ArrayList;
 import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
@@ -20,10 +15,13 @@ import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.QuerySource;
+import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.Caller;
@@ -31,6 +29,7 @@ import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
@@ -38,6 +37,7 @@ import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.ServerRebalancer;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +111,12 @@ final class DnsFallbackTest {
                 timers,
                 new Random(1));
         outage = new ServerOutage(() -> current, all, probe, timers, agent.random());
-        LastResults results = new LastResults(agent, new TokenWatches(this::readToken, "dc1", timers), Duration.ofSeconds(30), 50_000, outage::isOngoing);
+        LastResults results = new LastResults(
+                agent,
+                new TokenWatches(this::readToken, "dc1", timers),
+                Duration.ofSeconds(30),
+                50_000,
+                outage::isOngoing);
         dns = new DnsFallback(outage.observing(this::callServer), results, outage, agent);
     }
 
@@ -124,7 +129,9 @@ final class DnsFallbackTest {
     private <Q, R> Reply<RpcResponse<R>> callServer(Method<Q, R> method, Q request, Caller caller) {
         PendingReply<RpcResponse<R>> reply = new PendingReply<>();
         Node node = new NodeBuilder().node("N1").address(address).build();
-        Object found = request instanceof PreparedQueryExecuteRequest ? method.replyCodec().zero() : new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, null, null)), META);
+        Object found = request instanceof PreparedQueryExecuteRequest
+                ? method.replyCodec().zero()
+                : new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, null, null)), META);
         if (health.get(current) == Health.UP) {
             timers.schedule(readTime, () -> {
                 if (authorizer == null) {

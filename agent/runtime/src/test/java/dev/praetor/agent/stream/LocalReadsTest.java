@@ -3,8 +3,6 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.praetor.protocol.TxnMethods;
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.HeapPool;
@@ -63,6 +61,7 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.settings.ConnectSettings;
@@ -106,6 +105,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Local reads against a real server with ACLs. Only the agent's clock is manual. */
 @Tag("slow")
@@ -505,7 +505,9 @@ final class LocalReadsTest {
         timers.advance(Duration.ofMillis(2100));
         assertThat(isLocal(local::callForDns, bounded)).isFalse();
         assertThat(isLocal(local, web)).isFalse();
-        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web).meta().lastContact())
+        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web)
+                        .meta()
+                        .lastContact())
                 .isGreaterThan(Duration.ofSeconds(2));
         timers.advance(Duration.ofSeconds(3));
         assertThat(isLocal(local::callForDns, web)).isFalse();
@@ -542,7 +544,10 @@ final class LocalReadsTest {
             timers.advance(Duration.ofMillis(50));
             assertThat(describe(local::callForDns, proxies, false)).isEqualTo("[]");
             // Only reference reads have no age limit.
-            return sentReads.stream().filter(read -> read.maxStaleDuration().isZero()).count() >= 3;
+            return sentReads.stream()
+                            .filter(read -> read.maxStaleDuration().isZero())
+                            .count()
+                    >= 3;
         });
     }
 

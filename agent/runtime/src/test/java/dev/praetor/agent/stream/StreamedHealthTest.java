@@ -3,8 +3,6 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import dev.praetor.grpc.ResponseListener;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.MessageWriter;
@@ -14,6 +12,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.grpc.Responder;
+import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.GrpcLimits;
@@ -49,6 +48,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -265,13 +265,14 @@ final class StreamedHealthTest {
                 new Dialer(loops, TransportSecurity.PLAIN),
                 () -> new ServerAddress("dc1", "s" + calls.getAndIncrement() % 2, address, false))) {
             for (int count = 0; count < 6; count++) {
-                streams.call(ServerMethods.SUBSCRIBE, new ViewKey("web", false, "").request("dc1"), new ResponseListener() {
-                    @Override
-                    public void message(byte[] message) {}
+                streams.call(
+                        ServerMethods.SUBSCRIBE, new ViewKey("web", false, "").request("dc1"), new ResponseListener() {
+                            @Override
+                            public void message(byte[] message) {}
 
-                    @Override
-                    public void ended(Status status) {}
-                });
+                            @Override
+                            public void ended(Status status) {}
+                        });
                 next(subscriptions);
             }
             assertThat(port.connectionsOf(address.getAddress())).isEqualTo(2);
