@@ -245,7 +245,7 @@ final class DnsFallbackTest {
                     new PreparedQueryExecuteRequest("", "web", 0, false, source, QuerySourceCodec.ZERO, options);
             return within(300, QueryMethods.EXECUTE, request, _ -> "resolved");
         };
-        resolveFrom.apply("10.1.0.1");
+        assertThat(resolveFrom.apply("10.1.0.1")).isEqualTo("resolved");
         setAll(Health.KILLED);
         assertThat(resolveFrom.apply("10.1.0.2")).isEqualTo("resolved");
     }
