@@ -1,7 +1,7 @@
 package dev.praetor.interop.warm;
 
-import dev.praetor.base.socket.JdkNetworking;
 import dev.praetor.cli.CommandLine;
+import dev.praetor.cli.Main;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -21,7 +21,7 @@ final class WarmMain {
     private WarmMain() {}
 
     public static void main(String[] arguments) {
-        JdkNetworking.configure();
+        Main.configureJdk();
         // While an agent runs, nothing would notice that the input has closed.
         ProcessHandle test = ProcessHandle.current().parent().orElseThrow();
         Thread.ofPlatform().daemon().start(() -> {
