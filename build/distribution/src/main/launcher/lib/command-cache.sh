@@ -144,7 +144,9 @@ find_command_cache() {
 
 # Succeeds if `cache_file` comes from `--make-cache` with this JDK, and has not been written to since.
 is_current() {
-    [ -s "$cache_file" ] && ! [ "$cache_file" -nt "$home/cache/jdk" ] && cmp -s "$jdk/release" "$home/cache/jdk"
+    [ -s "$cache_file" ] && ! [ "$cache_file" -nt "$home/cache/jdk" ] || return
+    # Minimal systems have no cmp.
+    [ "$(cat "$jdk/release")" = "$(cat "$home/cache/jdk")" ]
 }
 
 # Creates the cache that an archive includes, for `praetor --make-cache commands`.

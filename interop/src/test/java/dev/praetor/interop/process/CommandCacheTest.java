@@ -140,7 +140,8 @@ final class CommandCacheTest {
                 "export PRAETOR_SKIP_USER_CACHE=1",
                 "export PRAETOR_JAVA_OPTIONS=-XX:+UseZGC",
                 "echo 'MemTotal: 524288 kB' >proc/meminfo",
-                "export HOME=$TEST/missing TMPDIR=$TEST/missing"
+                "export HOME=$TEST/missing TMPDIR=$TEST/missing",
+                "mkdir bin && ln -s $(command -v bash) $(command -v cat) bin && PATH=$TEST/bin"
             })
     void runsSilentlyWithoutCreatingACache(String setup) {
         assertThat(shell(setup + "; " + SETTLED + " && " + SETTLED + " && cat trainings"))
