@@ -10,7 +10,6 @@ import dev.praetor.model.join.ClusterTrust;
 import dev.praetor.model.join.IndexedClusterTrust;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.ClusterCaMethods;
@@ -33,42 +32,40 @@ final class RotationFollower implements Routine {
     private final EnrolledAgent agent;
     private final CredentialFiles files;
     private final CertificateRenewal renewal;
-    private long index;
+    private final TrustWatch watch;
     private int backoff;
 
     RotationFollower(EnrolledAgent agent, CredentialFiles files, CertificateRenewal renewal) {
         this.agent = agent;
         this.files = files;
         this.renewal = renewal;
+        this.watch = new TrustWatch(this::read, agent.config().get().node().server());
     }
 
     @Override
     public Duration runOnce() throws IOException, InterruptedException {
         IndexedClusterTrust response;
         try {
-            response = watch();
+            response = watch.next();
             backoff = 0;
         } catch (IOException e) {
             // Other components report unreachable servers, and servers of earlier releases lack the method.
-            index = 0;
             backoff = Math.min(backoff + 1, MAX_BACKOFF);
             return MIN_RETRY_DELAY.multipliedBy(backoff);
         }
-        index = 0;
         ClusterTrust trust = response.trust();
-        if (trust != null) {
-            follow(trust);
+        try {
+            if (trust != null) {
+                follow(trust);
+            }
+        } catch (IOException | RuntimeException e) {
+            watch.forget();
+            throw e;
         }
-        index = response.meta().index();
         return MIN_INTERVAL;
     }
 
-    /** The query is consistent, so that a deposed leader cannot take the agent back to an earlier phase. */
-    private IndexedClusterTrust watch() throws IOException, InterruptedException {
-        QueryOptions options = new QueryOptionsBuilder()
-                .minQueryIndex(index)
-                .requireConsistent(true)
-                .build();
+    private IndexedClusterTrust read(QueryOptions options) throws IOException, InterruptedException {
         DCSpecificRequest request = new DCSpecificRequest(
                 agent.config().get().node().datacenter(), null, QuerySourceCodec.ZERO, "", options);
         return Routine.await(agent.router().call(ClusterCaMethods.TRUST, request, Caller.SELF))
