@@ -40,6 +40,8 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     private FailedClients failed;
     private ForgottenClients forgotten = new ForgottenClients();
     private boolean scheduled;
+    private int countedClients;
+    private long eventsSinceCount;
 
     NodeCleanup(Consensus consensus, Membership members, Clock clock, Timers timers, Executor executor) {
         this.consensus = consensus;
@@ -73,6 +75,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     @Override
     public void start(long term) {
         leading = true;
+        countedClients = 0;
         long now = clock.nanoTime();
         failed = new FailedClients(now);
         for (Member member : members.members()) {
@@ -112,6 +115,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     @Override
     public void member(MemberEvent event) {
         executor.execute(() -> {
+            eventsSinceCount++;
             if (forgotten.remove(event.member().name())) {
                 failed.remove(Names.lower(event.member().name()));
             }
@@ -141,10 +145,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     private void run() {
         scheduled = false;
         forgotten.removeDeregistered(consensus.snapshot()).forEach(failed::remove);
-        int clients = forgotten.size()
-                + (int) members.members().stream()
-                        .filter(member -> isClient(member) && member.status() != MemberStatus.LEFT)
-                        .count();
+        int clients = forgotten.size() + countClients();
         List<String> overdue = failed.evaluate(settings, clients, clock.nanoTime());
         forgotten.release(overdue);
         if (failed.paused() != paused) {
@@ -160,6 +161,17 @@ final class NodeCleanup implements LeaderTask, PoolListener {
             }
         }
         scheduleIfNeeded();
+    }
+
+    /** Listing a large fleet every second would be expensive, so the count may be off by one percent. */
+    private int countClients() {
+        if (countedClients == 0 || eventsSinceCount * 100 > countedClients) {
+            eventsSinceCount = 0;
+            countedClients = (int) members.members().stream()
+                    .filter(member -> isClient(member) && member.status() != MemberStatus.LEFT)
+                    .count();
+        }
+        return countedClients;
     }
 
     private void logPause(int clients) {

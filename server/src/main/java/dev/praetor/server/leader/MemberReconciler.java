@@ -30,6 +30,7 @@ import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +57,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    /** A full pass lets the leader's other tasks run after this many members. */
+    private static final int MEMBERS_PER_STEP = 500;
+
     private static final String FAILURE = "failed to reconcile member";
 
     private final String datacenter;
@@ -75,6 +79,12 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
 
     /** The members that wait for another member to give up their node ID. */
     private final Set<String> conflicting = new HashSet<>();
+
+    /**
+     * By node ID, the names that have had it since the last full pass. Null until a name has changed its ID. When a whole
+     * fleet is reinstalled, listing all members for each of them would take quadratic time.
+     */
+    private @Nullable Map<String, Set<String>> namesById;
 
     private Timers.@Nullable Timeout next;
     /** Whether this server has led long enough to have seen all members. A freshly started server knows none. */
@@ -166,6 +176,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         leading = false;
         inProgress.clear();
         conflicting.clear();
+        namesById = null;
         if (next != null) {
             next.cancel();
         }
@@ -175,6 +186,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     public void member(MemberEvent event) {
         executor.execute(() -> {
             if (leading) {
+                if (namesById != null) {
+                    addName(namesById, event.member());
+                }
                 reconcileMember(event.member().name());
                 if (event.member().status() != MemberStatus.ALIVE) {
                     List.copyOf(conflicting).forEach(this::reconcileMember);
@@ -213,11 +227,23 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     }
 
     private void reconcileAll() {
-        long started = clock.nanoTime();
-        Set<String> names = new HashSet<>();
-        for (Member member : members.members()) {
-            names.add(Names.lower(member.name()));
-            reconcileMember(member.name());
+        namesById = null;
+        reconcileRemaining(members.members().iterator(), new HashSet<>(), term, clock.nanoTime());
+    }
+
+    /** @param names collects the lower-case names of this pass */
+    private void reconcileRemaining(Iterator<Member> remaining, Set<String> names, long inTerm, long started) {
+        if (!leading || term != inTerm) {
+            return;
+        }
+        for (int count = 0; count < MEMBERS_PER_STEP && remaining.hasNext(); count++) {
+            String name = remaining.next().name();
+            names.add(Names.lower(name));
+            reconcileMember(name);
+        }
+        if (remaining.hasNext()) {
+            executor.execute(() -> reconcileRemaining(remaining, names, inTerm, started));
+            return;
         }
         if (hasSeenAllMembers) {
             reconcileNonMembers(names);
@@ -394,9 +420,24 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         return holder != null
                 && !holder.id().isEmpty()
                 && !holder.id().equals(member.tag("id"))
-                && members.members().stream()
+                && namesWithId(holder.id()).stream()
+                        .flatMap(name -> members.membersNamed(name).stream())
                         .noneMatch(other -> other.status() == MemberStatus.ALIVE
                                 && other.tag("id").equals(holder.id()));
+    }
+
+    private Set<String> namesWithId(String id) {
+        if (namesById == null) {
+            namesById = new HashMap<>();
+            for (Member member : members.members()) {
+                addName(namesById, member);
+            }
+        }
+        return namesById.getOrDefault(id, Set.of());
+    }
+
+    private static void addName(Map<String, Set<String>> index, Member member) {
+        index.computeIfAbsent(member.tag("id"), _ -> HashSet.newHashSet(1)).add(member.name());
     }
 
     /** Marks the old node as failed first, because another ID cannot take the name of a healthy node. */

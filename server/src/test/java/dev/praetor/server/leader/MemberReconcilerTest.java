@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,16 @@ class MemberReconcilerTest {
         assertThat(serfHealth(server, "web-1").status()).isEqualTo("passing");
         assertThat(CatalogReads.services(server.node.consensus().snapshot(), "web-1"))
                 .isEmpty();
+    }
+
+    @Test
+    void fullPassReachesEveryMemberOfALargePool() {
+        List<String> names =
+                IntStream.range(0, 501).mapToObj(number -> "web-" + number).toList();
+        names.forEach(
+                name -> gossip.alive(FakeGossip.client(name, UUID.randomUUID().toString())));
+        TestServer server = leader();
+        assertThat(names).allMatch(name -> node(server, name) != null);
     }
 
     @Test
