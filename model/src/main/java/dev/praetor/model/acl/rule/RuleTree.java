@@ -4,6 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules for one resource, as a trie over the UTF-8 bytes of their names. A lookup is linear in the length of the
@@ -17,6 +21,12 @@ final class RuleTree {
 
     /** The node of the empty name. */
     static final int ROOT = 0;
+
+    /** Most resources of a narrow token have no rule, and a server caches a token for each agent. */
+    private static final Map<Level, RuleTree> UNIFORM = Stream.of(Level.values())
+            .collect(Collectors.toUnmodifiableMap(
+                    level -> level,
+                    level -> new RuleTree(new byte[1], new int[] {1, 1}, new Level[] {level}, new Level[] {level})));
 
     private final byte[] labels;
     private final int[] children;
@@ -40,7 +50,7 @@ final class RuleTree {
 
     /** Returns a tree that gives every name the same level. */
     static RuleTree of(Level level) {
-        return new RuleTree(new byte[1], new int[] {1, 1}, new Level[] {level}, new Level[] {level});
+        return Objects.requireNonNull(UNIFORM.get(level));
     }
 
     /** Estimates the heap usage: five arrays, each with one element per node. */
