@@ -40,6 +40,9 @@ public final class TestCluster implements AutoCloseable {
     /** The release that servers run. Set it before starting each server. */
     public ServerRelease release = ServerRelease.CURRENT;
 
+    /** Whether every server's port reports a backlog of TLS handshakes. */
+    public boolean handshakeBacklog;
+
     private final Map<String, List<Runnable>> delayed = new HashMap<>();
 
     final RunToCompletion executor = new RunToCompletion();
@@ -82,7 +85,8 @@ public final class TestCluster implements AutoCloseable {
                                 "server-" + id,
                                 new InetSocketAddress("127.0.0.1", port(id)),
                                 false),
-                null);
+                null,
+                () -> handshakeBacklog);
     }
 
     /** Keeps a member from applying the log until {@link #resume} is called. It stays in contact with the leader. */

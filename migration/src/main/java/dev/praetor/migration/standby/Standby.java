@@ -101,7 +101,11 @@ public final class Standby implements Relay {
     /** Returns the links that the server must be started with. */
     public ServerLinks links() {
         return new ServerLinks(
-                new PeerCalls(links.calls(), datacenter), links.snapshots(), links.servers(), links.raft());
+                new PeerCalls(links.calls(), datacenter),
+                links.snapshots(),
+                links.servers(),
+                links.raft(),
+                links.handshakeBacklog());
     }
 
     /** Returns Praetor's cluster. Available once the server registers its extra modules. */

@@ -21,6 +21,10 @@ final class TlsErrorTranslator extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (equals(context.pipeline().last())) {
+            // The handshake has not finished, so its listener reports the failure.
+            return;
+        }
         Throwable reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         context.fireExceptionCaught(
                 reason instanceof SSLException failure ? new SSLException(security.reason(failure), failure) : cause);

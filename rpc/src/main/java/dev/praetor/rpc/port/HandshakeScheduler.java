@@ -1,6 +1,8 @@
 package dev.praetor.rpc.port;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.time.Clock;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
@@ -16,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Order.</b> A handshake has a few <i>steps</i>, with a network round trip between them. Steps of handshakes that
  * have begun go first, so that no work is wasted, and so do those of other servers. New handshakes start in the order of
- * arrival while few are waiting. With a long backlog, the newest goes first: the oldest is about to reach its timeout,
- * and serving in order would then finish none in time. When the backlog is full, the oldest is dropped.
+ * arrival while few are waiting, and none for long. Otherwise there is a <i>backlog</i>, and the newest goes first: the
+ * oldest is about to reach its timeout, and serving in order would then finish none in time. When the backlog is full, the
+ * oldest is dropped.
  *
  * <p><b>Rejected alternative.</b> A limit on concurrent handshakes would let a few clients that stall in the middle lock
  * out everyone. Here, a client that sends nothing takes no place in the queue.
@@ -32,6 +35,9 @@ final class HandshakeScheduler {
     /** Up to this many waiting handshakes start in the order of arrival. */
     static final int SHORT_BACKLOG = 32;
 
+    /** On a slow or busy machine, even a few handshakes take longer than their clients wait. */
+    static final Duration SHORT_WAIT = Duration.ofSeconds(1);
+
     /** Exactly one of these methods is called. */
     interface Step {
 
@@ -41,16 +47,20 @@ final class HandshakeScheduler {
         void drop();
     }
 
+    private record Waiting(Step step, long sinceNanos) {}
+
     private final Executor threads;
+    private final Clock clock;
 
     /** Bounded by the connections, each of which has at most one step. */
     @GuardedBy("this")
     private final Deque<Step> urgent = new ArrayDeque<>();
 
     @GuardedBy("this")
-    private final Deque<Step> waiting = new ArrayDeque<>();
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    HandshakeScheduler(Executor threads) {
+    HandshakeScheduler(Executor threads, Clock clock) {
+        this.clock = clock;
         this.threads = threads;
     }
 
@@ -72,14 +82,25 @@ final class HandshakeScheduler {
     }
 
     private synchronized @Nullable Step add(Step step, boolean isUrgent) {
-        (isUrgent ? urgent : waiting).add(step);
-        return waiting.size() > MAX_WAITING ? waiting.removeFirst() : null;
+        if (isUrgent) {
+            urgent.add(step);
+            return null;
+        }
+        waiting.add(new Waiting(step, clock.nanoTime()));
+        return waiting.size() > MAX_WAITING ? waiting.removeFirst().step() : null;
     }
 
     private synchronized Step next() {
         if (!urgent.isEmpty()) {
             return urgent.removeFirst();
         }
-        return waiting.size() > SHORT_BACKLOG ? waiting.removeLast() : waiting.removeFirst();
+        return (hasBacklog() ? waiting.removeLast() : waiting.removeFirst()).step();
+    }
+
+    /** Returns whether a client that connects now may not be served. */
+    synchronized boolean hasBacklog() {
+        Waiting oldest = waiting.peekFirst();
+        return oldest != null
+                && (waiting.size() > SHORT_BACKLOG || clock.nanoTime() - oldest.sinceNanos() > SHORT_WAIT.toNanos());
     }
 }

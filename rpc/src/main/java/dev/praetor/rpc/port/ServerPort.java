@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.SocketErrors;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.time.Clock;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.RpcObserver;
 import dev.praetor.rpc.TransportSecurity;
@@ -42,7 +43,7 @@ public final class ServerPort implements AutoCloseable {
     private final ConnectionSlots slots = new ConnectionSlots(HeapPool.of(HeapShare.RPC_CONNECTIONS));
     private final Rejections rejections = new Rejections();
     private final ThreadPoolExecutor handshakeThreads = newHandshakeThreads();
-    private final HandshakeScheduler handshakes = new HandshakeScheduler(handshakeThreads);
+    private final HandshakeScheduler handshakes = new HandshakeScheduler(handshakeThreads, Clock.SYSTEM);
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /**
@@ -110,6 +111,11 @@ public final class ServerPort implements AutoCloseable {
     /** Returns the number of connections that count against a source address. */
     public int connectionsOf(InetAddress client) {
         return slots.of(client);
+    }
+
+    /** Returns whether TLS handshakes arrive faster than they finish, so that some clients cannot connect. */
+    public boolean hasHandshakeBacklog() {
+        return handshakes.hasBacklog();
     }
 
     /** Stops listening, closes all connections and cancels the calls in flight. Idempotent. */

@@ -2,6 +2,7 @@ package dev.praetor.rpc.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.time.ManualClock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 final class HandshakeSchedulerTest {
 
     private final Deque<Runnable> turns = new ArrayDeque<>();
-    private final HandshakeScheduler queue = new HandshakeScheduler(turns::add);
+    private final ManualClock clock = new ManualClock();
+    private final HandshakeScheduler queue = new HandshakeScheduler(turns::add, clock);
     private final List<Integer> ran = new ArrayList<>();
     private final List<Integer> dropped = new ArrayList<>();
 
@@ -58,10 +60,26 @@ final class HandshakeSchedulerTest {
     }
 
     @Test
+    void aFewHandshakesAreABacklogOnceOneHasWaitedLong() {
+        queue.submit(step(1), false);
+        assertThat(queue.hasBacklog()).isFalse();
+        clock.advance(HandshakeScheduler.SHORT_WAIT.plusMillis(1));
+        queue.submit(step(2), false);
+        assertThat(queue.hasBacklog()).isTrue();
+
+        turns.forEach(Runnable::run);
+
+        assertThat(ran).containsExactly(2, 1);
+        assertThat(queue.hasBacklog()).isFalse();
+    }
+
+    @Test
     void dropsStepsOnceItsThreadsHaveStopped() {
-        HandshakeScheduler stopped = new HandshakeScheduler(_ -> {
-            throw new RejectedExecutionException();
-        });
+        HandshakeScheduler stopped = new HandshakeScheduler(
+                _ -> {
+                    throw new RejectedExecutionException();
+                },
+                clock);
 
         stopped.submit(step(1), true);
 

@@ -6,6 +6,7 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.SnapshotExchange;
 import java.net.InetAddress;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,12 +16,19 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots opens snapshot connections to their server ports
  * @param servers resolves their addresses
  * @param raft the Raft transport; {@code null} for a server with an in-memory log, which has no peers
+ * @param handshakeBacklog whether this server's port is too busy with TLS handshakes to admit every client
  */
 public record ServerLinks(
         CallClient calls,
         SnapshotDialer snapshots,
         Directory servers,
-        @Nullable RaftTransport raft) {
+        @Nullable RaftTransport raft,
+        BooleanSupplier handshakeBacklog) {
+
+    /** Creates links for a server that performs no handshakes. */
+    public ServerLinks(CallClient calls, SnapshotDialer snapshots, Directory servers, @Nullable RaftTransport raft) {
+        this(calls, snapshots, servers, raft, () -> false);
+    }
 
     /** Resolves server addresses. */
     @FunctionalInterface

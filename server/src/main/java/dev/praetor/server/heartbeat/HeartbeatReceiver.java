@@ -16,6 +16,7 @@ import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.state.table.Names;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -37,6 +38,15 @@ final class HeartbeatReceiver {
     /** Each response brings a new heartbeat, so this bounds the load that a stream of events causes. */
     private static final int MAX_EARLY_RESPONSES_PER_TICK = 500;
 
+    /**
+     * A server that is cut off sends this many agents away per tick, or more to finish within {@link #MAX_EVACUATION}. All
+     * servers are cut off during a slow election, and moving every agent at once would cost a handshake each.
+     */
+    static final int MIN_SENT_AWAY_PER_TICK = 50;
+
+    /** Well within {@link Liveness#MAX_EXTENSION}. */
+    private static final Duration MAX_EVACUATION = Duration.ofMinutes(2);
+
     private final AllMembers members;
     private final Clock clock;
     private final HeapPool memory = HeapPool.of(HeapShare.ATTACHED_AGENTS);
@@ -55,6 +65,13 @@ final class HeartbeatReceiver {
     @GuardedBy("this")
     private Conditions conditions = new Conditions(HeartbeatTimings.DEFAULT, new ServerList(List.of(), 0), false);
 
+    /** The total time in which this server had a backlog of handshakes, in nanoseconds. */
+    @GuardedBy("this")
+    private long backlogTime;
+
+    @GuardedBy("this")
+    private long tickedAt;
+
     /** @param cutOff whether this server's reports do not reach a leader */
     record Conditions(HeartbeatTimings timings, ServerList servers, boolean cutOff) {}
 
@@ -63,6 +80,12 @@ final class HeartbeatReceiver {
     private static final class Attachment {
         AgentReport report;
         long expires;
+
+        /** The receiver's {@code backlogTime} at the last heartbeat. */
+        long backlogTimeBefore;
+
+        /** Whether the agent is told that this server is cut off. */
+        boolean sentAway;
 
         @Nullable
         HeldCall held;
@@ -80,6 +103,7 @@ final class HeartbeatReceiver {
         this.members = members;
         this.clock = clock;
         this.events = new RecentEvents(epoch);
+        this.tickedAt = clock.nanoTime();
     }
 
     /**
@@ -95,6 +119,7 @@ final class HeartbeatReceiver {
             long now = clock.nanoTime();
             Attachment attachment = attach(key, request);
             attachment.expires = now + conditions.timings().expiry().toNanos();
+            attachment.backlogTimeBefore = backlogTime;
             superseded = attachment.held;
             attachment.held = null;
             if (events.isOwn(request.cursor())) {
@@ -104,7 +129,7 @@ final class HeartbeatReceiver {
                         now + conditions.timings().interval().toNanos());
                 reply = attachment.held.reply();
             } else {
-                reply = Reply.of(response(key, request, now));
+                reply = Reply.of(response(key, request, conditions.cutOff(), now));
             }
         }
         if (superseded != null) {
@@ -155,17 +180,25 @@ final class HeartbeatReceiver {
     }
 
     synchronized void update(Conditions changed) {
-        if (changed.cutOff() && !conditions.cutOff()) {
-            attached.values().forEach(attachment -> attachment.hasNews = true);
-        }
         conditions = changed;
     }
 
-    /** Responds to the heartbeats that are due or have news, and detaches the agents that have gone silent. */
-    void tick() {
+    /**
+     * Responds to the heartbeats that are due or have news, and detaches the agents that have gone silent.
+     *
+     * @param hasBacklog whether this server cannot keep up with new connections. That time does not count as silence,
+     *     because an agent that has lost its connection may be unable to get another
+     */
+    void tick(boolean hasBacklog) {
         List<Runnable> responses = new ArrayList<>();
         synchronized (this) {
             long now = clock.nanoTime();
+            backlogTime += hasBacklog
+                    ? Math.min(now - tickedAt, conditions.timings().patience().toNanos())
+                    : 0;
+            tickedAt = now;
+            long maySendAway =
+                    Math.max(MIN_SENT_AWAY_PER_TICK, attached.size() / MAX_EVACUATION.dividedBy(HeartbeatTimings.TICK));
             int early = 0;
             for (Iterator<Map.Entry<String, Attachment>> all =
                             attached.entrySet().iterator();
@@ -174,15 +207,22 @@ final class HeartbeatReceiver {
                 String key = entry.getKey();
                 Attachment attachment = entry.getValue();
                 HeldCall held = attachment.held;
+                if (!conditions.cutOff()) {
+                    attachment.sentAway = false;
+                } else if (held != null && !attachment.sentAway && maySendAway-- > 0) {
+                    attachment.sentAway = true;
+                    attachment.hasNews = true;
+                }
                 if (held != null
                         && (now - held.until() >= 0
                                 || (hasNews(key, attachment, held) && early++ < MAX_EARLY_RESPONSES_PER_TICK))) {
-                    HeartbeatResponse response = response(key, held.request(), now);
+                    HeartbeatResponse response = response(key, held.request(), attachment.sentAway, now);
                     responses.add(() -> held.reply().succeed(response));
                     attachment.held = null;
                     attachment.hasNews = false;
                 }
-                if (now - attachment.expires >= 0) {
+                long extension = Math.min(backlogTime - attachment.backlogTimeBefore, Liveness.MAX_EXTENSION.toNanos());
+                if (now - attachment.expires >= extension) {
                     all.remove();
                     memory.release(AGENT_BYTES);
                     queue(key, new AgentReport(attachment.report.agent(), HeartbeatAgent.FAILED, 0));
@@ -198,13 +238,13 @@ final class HeartbeatReceiver {
     }
 
     @GuardedBy("this")
-    private HeartbeatResponse response(String key, HeartbeatRequest request, long now) {
+    private HeartbeatResponse response(String key, HeartbeatRequest request, boolean cutOff, long now) {
         HeartbeatAgent row = members.row(key);
         ServerList servers = conditions.servers();
         return new HeartbeatResponse(
                 HeartbeatAgent.statusOf(request.agent(), row),
                 HeartbeatAgent.indexOf(row),
-                conditions.cutOff(),
+                cutOff,
                 conditions.timings().timeout(),
                 members.approximateCount(),
                 servers.hash(),
@@ -220,7 +260,8 @@ final class HeartbeatReceiver {
             for (Map.Entry<String, Attachment> entry : attached.entrySet()) {
                 HeldCall held = entry.getValue().held;
                 if (held != null) {
-                    HeartbeatResponse response = response(entry.getKey(), held.request(), clock.nanoTime());
+                    HeartbeatResponse response =
+                            response(entry.getKey(), held.request(), entry.getValue().sentAway, clock.nanoTime());
                     responses.add(() -> held.reply().succeed(response));
                 }
             }

@@ -9,6 +9,7 @@ import dev.praetor.model.heartbeat.HeartbeatRequest;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.model.heartbeat.ReportSession;
+import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.members.LanServers;
 import dev.praetor.server.module.ServerContext;
 import java.time.Duration;
@@ -133,8 +134,13 @@ final class HeartbeatReporter {
                 current,
                 ServerList.of(servers),
                 now - heardAt > current.patience().toNanos()));
-        receiver.tick();
+        receiver.tick(hasHandshakeBacklog());
         report();
+    }
+
+    private boolean hasHandshakeBacklog() {
+        ServerLinks links = context.tools().links();
+        return links != null && links.handshakeBacklog().getAsBoolean();
     }
 
     private void report() {

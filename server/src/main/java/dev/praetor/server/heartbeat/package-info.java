@@ -33,7 +33,10 @@
  *   <li>When a session ends or a term starts, the leader has lost evidence, and the agents concerned get a <em>grace
  *       period</em> of one expiry time. It is extended while such agents keep arriving, because thousands of TLS handshakes
  *       may take longer.
- *   <li>A server that cannot report says so in its responses, and its agents try another.
+ *   <li>A server that cannot report says so in its responses, and its agents try another. It tells about 200 agents per
+ *       second, because the cause may be only a slow election. Their arrivals extend the grace period of the rest.
+ *   <li>Time in which a server has a backlog of TLS handshakes does not count for its agents. No session ends when a load
+ *       balancer restarts, but all agents need a new connection. Like the grace period, this adds at most five minutes.
  *   <li>Time in which a process was paused does not count. A server that was paused ends its session.
  * </ul>
  *

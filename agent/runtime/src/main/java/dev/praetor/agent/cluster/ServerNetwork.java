@@ -85,7 +85,13 @@ public final class ServerNetwork implements AutoCloseable {
                 connectionPool,
                 new SnapshotDialer(dialer)::open,
                 servers,
-                raft == null ? null : new MeasuredTransport(raft, metrics));
+                raft == null ? null : new MeasuredTransport(raft, metrics),
+                this::hasHandshakeBacklog);
+    }
+
+    private boolean hasHandshakeBacklog() {
+        ServerPort opened = port;
+        return opened != null && opened.hasHandshakeBacklog();
     }
 
     private static String hostAndPort(@Nullable ServerAddress server) {
