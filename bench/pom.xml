@@ -15,6 +15,12 @@
       <artifactId>praetor-gossip</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- Only for the simulated agents in the `agents` package. -->
+    <dependency>
+      <groupId>dev.praetor</groupId>
+      <artifactId>praetor-server</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Only for the benchmarks in the `library` package. -->
     <dependency>
       <groupId>dev.praetor</groupId>

@@ -10,6 +10,7 @@ import dev.praetor.bench.scenario.ClientMemory;
 import dev.praetor.bench.scenario.Commands;
 import dev.praetor.bench.scenario.EtcdWrites;
 import dev.praetor.bench.scenario.GossipPool;
+import dev.praetor.bench.scenario.HeartbeatFleet;
 import dev.praetor.bench.scenario.Load;
 import dev.praetor.bench.scenario.MigrationPause;
 import dev.praetor.bench.scenario.Production;
@@ -43,6 +44,7 @@ public final class Main {
         Table table = emptyTable(options);
         List<String> failed = measureProduction(options, table);
         failed.addAll(measureMigration(options, table));
+        failed.addAll(measureFleet(options, table));
         if (options.servers() == 0) {
             measureBinaries(options, table);
         }
@@ -132,6 +134,22 @@ public final class Main {
             } catch (IOException failure) {
                 System.err.println(scenario.name() + ": " + failure.getMessage());
                 failed.add(scenario.name());
+            }
+        }
+        return failed;
+    }
+
+    /** Returns the names of the runs that failed. */
+    private static List<String> measureFleet(Options options, Table table) throws IOException, InterruptedException {
+        if (!options.isSelected(HeartbeatFleet.NAME)) {
+            return List.of();
+        }
+        List<String> failed = new ArrayList<>();
+        for (Options.Subject subject : options.executables()) {
+            HeartbeatFleet.Outcome outcome = HeartbeatFleet.measure(subject.location(), options.fleet());
+            table.add(subject.name(), outcome.results());
+            if (!outcome.passed()) {
+                failed.add(HeartbeatFleet.NAME + " on " + subject.name());
             }
         }
         return failed;

@@ -1,6 +1,7 @@
 package dev.praetor.bench;
 
 import dev.praetor.bench.scenario.EtcdWrites;
+import dev.praetor.bench.scenario.HeartbeatFleet;
 import dev.praetor.bench.scenario.Production;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ record Options(
         Duration steady,
         @Nullable EtcdWrites etcd,
         Production.Settings production,
+        HeartbeatFleet.Settings fleet,
         @Nullable Path cgroup) {
 
     static final String USAGE = """
@@ -60,7 +62,7 @@ record Options(
                            audit-kv-get, backup-put, kv-put-no-history, history-1m,
                            mesh-60, mesh-300, peering-50, gateway-routes-50,
                            mesh-3000, peering-1000, gateway-routes-1000 (these three run only if named),
-                           agentless (only if named, and only for Praetor),
+                           agentless, fleet (only if named, and only for Praetor),
                            gossip-600, gossip-2000 (only if named; the first needs Go, the second 8 GB),
                            https-new, https-new-early, https-new-certificates, https-new-certificates-early,
                            https-kept (the subject generates the certificates)
@@ -69,13 +71,15 @@ record Options(
                            costly/template-expansion, costly/body-elements, costly/transaction-trees,
                            costly/intention-names, costly/cache-keys, costly/unknown-tokens, costly/policy-versions,
                            costly/explain-segment, costly/stream-names
-          -seconds=N     measurement time of each loop, in seconds (default 5; production: 60)
+          -seconds=N     measurement time of each loop, in seconds (default 5; production: 60; fleet: 20)
           -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds;
                          production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
           -endurance=N   duration of production-endurance, in seconds (default 600)
           -scale=F       factor for the amount of data in agentless and the production scenarios (default 1)
           -rate=N        requests per second in the production scenarios (default 600; production-clients: 400)
           -runs=N        run the production scenarios N times on each subject, and report medians (default 1)
+          -agents=N      number of simulated agents without gossip in fleet (default 15000)
+          -limit=N       seconds after which fleet gives up and prints the results so far (default 600)
           -cgroup=DIR    a writable cgroup with the cpu controller, in which start-limited creates its own
           -watchers=N    number of blocking queries on one key (default 4000)
           -rounds=N      number of unmeasured writes that wake all watchers first (default 40)
@@ -92,10 +96,12 @@ record Options(
         """;
 
     private static final Duration PRODUCTION_TIME = Duration.ofMinutes(1);
+    private static final Duration FLEET_IDLE_TIME = Duration.ofSeconds(20);
 
     /** Consul needs minutes or gigabytes for each of these, or lacks the feature. */
     private static final Set<String> ONLY_BY_NAME = Set.of(
             "agentless",
+            HeartbeatFleet.NAME,
             "gossip-600",
             "gossip-2000",
             "mesh-3000",
@@ -146,6 +152,8 @@ record Options(
         double scale = 1;
         OptionalInt rate = OptionalInt.empty();
         int runs = 1;
+        int agents = 15_000;
+        Duration limit = Duration.ofMinutes(10);
         Path cgroup = null;
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
@@ -177,6 +185,10 @@ record Options(
                 rate = OptionalInt.of(Integer.parseInt(value));
             } else if (argument.startsWith("-runs=")) {
                 runs = Integer.parseInt(value);
+            } else if (argument.startsWith("-agents=")) {
+                agents = Integer.parseInt(value);
+            } else if (argument.startsWith("-limit=")) {
+                limit = Duration.ofSeconds(Integer.parseInt(value));
             } else if (argument.startsWith("-cgroup=")) {
                 cgroup = Path.of(value);
             } else if (argument.equals("-durable")) {
@@ -192,6 +204,9 @@ record Options(
         }
         if (runs < 1 || rate.orElse(1) < 1) {
             throw new IllegalArgumentException("-runs and -rate must be at least 1");
+        }
+        if (agents < HeartbeatFleet.Settings.MIN_AGENTS) {
+            throw new IllegalArgumentException("-agents must be at least " + HeartbeatFleet.Settings.MIN_AGENTS);
         }
         if (scenarios.contains("start-limited") && cgroup == null) {
             throw new IllegalArgumentException("start-limited requires -cgroup");
@@ -222,6 +237,7 @@ record Options(
                         scale,
                         rate,
                         runs),
+                new HeartbeatFleet.Settings(agents, seconds < 0 ? FLEET_IDLE_TIME : time, limit),
                 cgroup);
     }
 

@@ -3,6 +3,7 @@ package dev.praetor.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.bench.scenario.HeartbeatFleet;
 import dev.praetor.bench.scenario.Load;
 import dev.praetor.bench.scenario.Production;
 import dev.praetor.bench.scenario.Scenario;
@@ -53,6 +54,17 @@ class OptionsTest {
                         1,
                         OptionalInt.empty(),
                         1));
+    }
+
+    @Test
+    void fleetRunsOnlyIfNamedAndTakesItsSizeAndLimit() {
+        assertThat(Options.parse(List.of("./praetor")).isSelected("fleet")).isFalse();
+        Options named = Options.parse(List.of("-scenarios=fleet", "-agents=2000", "-limit=90", "./praetor"));
+        assertThat(named.isSelected("fleet")).isTrue();
+        assertThat(named.fleet())
+                .isEqualTo(new HeartbeatFleet.Settings(2000, Duration.ofSeconds(20), Duration.ofSeconds(90)));
+        assertThatThrownBy(() -> Options.parse(List.of("-agents=3", "./praetor")))
+                .hasMessage("-agents must be at least 50");
     }
 
     @Test

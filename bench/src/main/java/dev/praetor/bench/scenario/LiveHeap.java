@@ -18,7 +18,11 @@ final class LiveHeap {
 
     /** Returns the size in bytes, or NaN if the agent does not report it. */
     static double bytes(SimpleClient client) throws IOException {
-        return parse(client.call(Requests.get("/debug/pprof/heap?gc=1&debug=1")).body());
+        return parse(client.call(request()).body());
+    }
+
+    static byte[] request() {
+        return Requests.get("/debug/pprof/heap?gc=1&debug=1");
     }
 
     static double parse(String profile) {

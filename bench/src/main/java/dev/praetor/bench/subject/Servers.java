@@ -66,7 +66,7 @@ public final class Servers implements Target {
         this.neighbors = neighbors;
         this.executable = executable;
         this.settings = settings;
-        addresses = freeAddresses(settings.servers() + settings.clients());
+        addresses = freeAddresses(settings.servers() + settings.clients(), HTTP);
         directory = Files.createTempDirectory("praetor-bench");
     }
 
@@ -135,13 +135,13 @@ public final class Servers implements Target {
         }
     }
 
-    /** Returns a block of loopback addresses whose first address is free. */
-    private static List<String> freeAddresses(int count) throws IOException {
+    /** Returns a block of loopback addresses whose first address has the port free. */
+    static List<String> freeAddresses(int count, int port) throws IOException {
         SplittableRandom random = new SplittableRandom();
         while (true) {
             String prefix = "127." + random.nextInt(64, 250) + "." + random.nextInt(1, 250) + ".";
             try (ServerSocket socket = new ServerSocket()) {
-                socket.bind(new InetSocketAddress(prefix + "1", HTTP));
+                socket.bind(new InetSocketAddress(prefix + "1", port));
                 return IntStream.rangeClosed(1, count)
                         .mapToObj(number -> prefix + number)
                         .toList();

@@ -1,0 +1,297 @@
+package dev.praetor.bench.scenario;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import dev.praetor.bench.agents.SimulatedAgent;
+import dev.praetor.bench.agents.SimulatedFleet;
+import dev.praetor.bench.load.Requests;
+import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.subject.EnrolledServers;
+import dev.praetor.bench.subject.ProcessMetrics;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Measures three servers while thousands of simulated agents without gossip join them and stay idle, and while the leader
+ * dies. A few agents really stop, to show that failures are still detected. Not thread-safe.
+ */
+public final class HeartbeatFleet {
+
+    public static final String NAME = "fleet";
+
+    /** The agents start as in a rollout: this many at a time are connecting. Reconnects after the kill are not paced. */
+    private static final int CONNECTING = 64;
+
+    /** The number of agents that are killed while the cluster is healthy, and again together with the leader. */
+    private static final int VICTIMS = 3;
+
+    /** The generator's other files, and the connections that agents keep for a while after rebalancing. */
+    private static final int SPARE_FILES = 3000;
+
+    private static final Pattern NODE = Pattern.compile("\"Node\": ?\"(agent-\\d+)\"");
+
+    /**
+     * The size and duration of a run.
+     *
+     * @param idle how long to measure the idle CPU time
+     * @param limit the run fails after this time, and reports the results so far
+     */
+    public record Settings(int agents, Duration idle, Duration limit) {
+        public static final int MIN_AGENTS = 50;
+    }
+
+    /** The results of a run, which has passed if it finished without a false failure. */
+    public record Outcome(List<Measurement> results, boolean passed) {}
+
+    private final Settings settings;
+    private final EnrolledServers servers;
+    private final SimulatedFleet fleet;
+    private final long started = System.nanoTime();
+    private final List<Measurement> results = new ArrayList<>();
+    private final Set<String> killed = new HashSet<>();
+    /** The running agents whose {@code serfHealth} check was seen critical. */
+    private final Set<String> falselyFailed = new HashSet<>();
+
+    private List<SimulatedAgent> running = List.of();
+
+    private HeartbeatFleet(Settings settings, EnrolledServers servers, SimulatedFleet fleet) {
+        this.settings = settings;
+        this.servers = servers;
+        this.fleet = fleet;
+    }
+
+    public static Outcome measure(String executable, Settings settings) throws IOException, InterruptedException {
+        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+                && system.getMaxFileDescriptorCount() < settings.agents() + SPARE_FILES) {
+            System.err.printf(
+                    "%s: %d agents need more than the limit of %d open files; raise ulimit -Hn, or lower -agents%n",
+                    NAME, settings.agents(), system.getMaxFileDescriptorCount());
+            return new Outcome(List.of(), false);
+        }
+        try (EnrolledServers servers = new EnrolledServers(executable);
+                SimulatedFleet fleet = new SimulatedFleet()) {
+            HeartbeatFleet run = new HeartbeatFleet(settings, servers, fleet);
+            boolean passed = run.run();
+            return new Outcome(run.results, passed);
+        }
+    }
+
+    private boolean run() throws IOException, InterruptedException {
+        try {
+            startServers();
+            double empty = heapBytes();
+            enroll();
+            join();
+            stayIdle();
+            double grown = (heapBytes() - empty) / settings.agents();
+            add("heap per agent, on the average server", "KB", grown / EnrolledServers.COUNT / 1e3);
+            add("heap per agent, on all servers together", "KB", grown / 1e3);
+            killLeader();
+            running.stream().filter(SimulatedAgent::wasFailed).forEach(agent -> falselyFailed.add(agent.node()));
+            add("false failures", "agents", falselyFailed.size());
+            measureConnections();
+            return falselyFailed.isEmpty();
+        } catch (IOException failure) {
+            System.err.println(NAME + ": " + failure.getMessage());
+            running.stream()
+                    .map(SimulatedAgent::error)
+                    .filter(error -> !error.isEmpty())
+                    .findFirst()
+                    .ifPresent(error -> System.err.println("an agent's last error: " + error));
+            for (int number : servers.running()) {
+                System.err.println("the log of server " + number + " ends with:\n" + servers.logTail(number));
+            }
+            return false;
+        }
+    }
+
+    private void startServers() throws IOException, InterruptedException {
+        servers.init();
+        List<String> token = new ArrayList<>();
+        await("the first server", () -> token.add(servers.createJoinToken(true, EnrolledServers.COUNT - 1)));
+        servers.join(token.getFirst());
+        await("three voters", () -> servers.voters() == EnrolledServers.COUNT);
+    }
+
+    private void enroll() throws IOException, InterruptedException {
+        double start = seconds();
+        long cpu = servers.process().cpuMicros();
+        String token = servers.createJoinToken(false, settings.agents());
+        List<Future<?>> clients = fleet.enroll(servers.http(servers.leader()), token, settings.agents());
+        await("the enrollments", () -> clients.stream().allMatch(Future::isDone));
+        for (Future<?> client : clients) {
+            try {
+                client.get();
+            } catch (ExecutionException failure) {
+                throw new IOException("an enrollment failed: " + failure.getCause(), failure);
+            }
+        }
+        running = fleet.agents();
+        add("time to enroll", "s", seconds() - start);
+        add("server CPU per enrollment", "ms", cpuMillisSince(cpu) / settings.agents());
+    }
+
+    private void join() throws IOException {
+        double start = seconds();
+        long cpu = servers.process().cpuMicros();
+        List<InetSocketAddress> addresses = servers.rpc();
+        List<SimulatedAgent> connecting = new ArrayList<>();
+        for (SimulatedAgent agent : running) {
+            while (connecting.size() >= CONNECTING) {
+                pause("the agents to connect", 20);
+                connecting.removeIf(each -> each.server() != null);
+            }
+            agent.start(addresses);
+            connecting.add(agent);
+        }
+        await("the agents to join", () -> running.stream().allMatch(SimulatedAgent::hasJoined));
+        await("a complete catalog", () -> nodesThatAre("passing").size() == settings.agents());
+        add("time to join, until all are passing", "s", seconds() - start);
+        add("server CPU per join", "ms", cpuMillisSince(cpu) / settings.agents());
+    }
+
+    /** The wait for the victims also lets the servers finish the work and the compilation that the joins caused. */
+    private void stayIdle() throws IOException {
+        running.forEach(SimulatedAgent::startPeriodicWork);
+        double start = seconds();
+        kill(running);
+        await("the killed agents to fail", this::haveKilledAgentsFailed);
+        add("time to detect killed agents", "s", seconds() - start);
+
+        start = seconds();
+        long cpu = servers.process().cpuMicros();
+        long ownCpu = ProcessMetrics.self().cpuMicros();
+        int requests = sum(SimulatedAgent::otherRequests);
+        long handshakes = fleet.handshakes();
+        while (seconds() - start < settings.idle().toSeconds()) {
+            pause("the end of the idle time", 100);
+        }
+        double time = seconds() - start;
+        add("idle CPU of all servers", "millicores", cpuMillisSince(cpu) / time);
+        add("idle CPU of the generator", "millicores", (ProcessMetrics.self().cpuMicros() - ownCpu) / 1e3 / time);
+        add("idle requests besides heartbeats", "1/s", (sum(SimulatedAgent::otherRequests) - requests) / time);
+        add("idle handshakes, from rebalancing", "1/s", (fleet.handshakes() - handshakes) / time);
+        add("connections", "", sum(SimulatedAgent::connections));
+    }
+
+    /**
+     * The victims are among the leader's agents, so they fail only when the grace period ends. Any false failure has
+     * happened by then.
+     */
+    private void killLeader() throws IOException {
+        await("a leader", () -> servers.leader() >= 0);
+        int leader = servers.leader();
+        InetAddress address = servers.rpc().get(leader).getAddress();
+        Predicate<SimulatedAgent> isOrphan = agent -> address.equals(agent.server());
+        long dials = fleet.dials();
+        long handshakes = fleet.handshakes();
+        kill(running.stream().filter(isOrphan).toList());
+        int orphans = sum(agent -> isOrphan.test(agent) ? 1 : 0);
+        double start = seconds();
+        servers.kill(leader);
+        add("leader killed, its agents", "agents", orphans);
+        await("the leader's agents to move", () -> running.stream().noneMatch(isOrphan));
+        add("leader killed, time until all have moved", "s", seconds() - start);
+        add("leader killed, handshakes begun", "", (double) (fleet.dials() - dials));
+        add("leader killed, handshakes completed", "", (double) (fleet.handshakes() - handshakes));
+        await("the agents that died with the leader to fail", this::haveKilledAgentsFailed);
+        add("leader killed, time to detect agents that died with it", "s", seconds() - start);
+        // An agent learns of its own failure within a second, and the rows of one moment may need several writes.
+        Pause.ofMillis(2000);
+        await("the catalog", this::haveKilledAgentsFailed);
+    }
+
+    /** Splits the heap into the part that only an agent's own server holds, and the part that is on every server. */
+    private void measureConnections() throws IOException {
+        double connected = heapBytes();
+        running.forEach(SimulatedAgent::kill);
+        Pause.ofMillis(3000);
+        add("heap per agent that its disconnect frees", "KB", (connected - heapBytes()) / running.size() / 1e3);
+    }
+
+    private void kill(List<SimulatedAgent> candidates) {
+        candidates.stream().limit(VICTIMS).forEach(agent -> {
+            agent.kill();
+            killed.add(agent.node());
+        });
+        running =
+                running.stream().filter(agent -> !killed.contains(agent.node())).toList();
+    }
+
+    private boolean haveKilledAgentsFailed() throws IOException {
+        Set<String> critical = nodesThatAre("critical");
+        critical.stream().filter(node -> !killed.contains(node)).forEach(falselyFailed::add);
+        return critical.containsAll(killed);
+    }
+
+    private Set<String> nodesThatAre(String status) throws IOException {
+        return NODE.matcher(servers.call(servers.leader(), Requests.get("/v1/health/state/" + status)))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the live heap of the running servers together. */
+    private double heapBytes() throws IOException {
+        double bytes = 0;
+        for (int number : servers.running()) {
+            bytes += LiveHeap.parse(servers.call(number, LiveHeap.request()));
+        }
+        return bytes;
+    }
+
+    private int sum(ToIntFunction<SimulatedAgent> value) {
+        return running.stream().mapToInt(value).sum();
+    }
+
+    private double cpuMillisSince(long micros) throws IOException {
+        return (servers.process().cpuMicros() - micros) / 1e3;
+    }
+
+    /** A failed request, as during an election, counts as false. */
+    private void await(String what, BoundedRun.Condition condition) throws IOException {
+        while (true) {
+            String error = "";
+            try {
+                if (condition.holds()) {
+                    return;
+                }
+            } catch (IOException failure) {
+                error = " (" + failure.getMessage() + ")";
+            }
+            pause(what + error, 250);
+        }
+    }
+
+    private void pause(String what, int millis) throws IOException {
+        if (seconds() > settings.limit().toSeconds()) {
+            throw new IOException("reached -limit=" + settings.limit().toSeconds() + " while waiting for " + what);
+        }
+        if (servers.running().isEmpty()) {
+            throw new IOException("the servers exited while waiting for " + what + ":\n" + servers.logTail(0));
+        }
+        Pause.ofMillis(millis);
+    }
+
+    private double seconds() {
+        return (System.nanoTime() - started) / 1e9;
+    }
+
+    /** Also prints the result at once, because a run takes minutes. */
+    private void add(String label, String unit, double value) {
+        System.err.printf("%5.0f s  %s: %.1f %s%n", seconds(), label, value, unit);
+        results.add(new Measurement(NAME + ": " + label, unit, value));
+    }
+}
