@@ -28,7 +28,7 @@ public interface CallClient extends AutoCloseable {
         return call(server, method, body, timeout);
     }
 
-    /** Makes later calls to a server use a new connection. Calls in flight keep the old one. */
+    /** Makes later calls to a server use a new connection, even if one is being set up. Calls in flight keep the old one. */
     default void disconnect(ServerAddress server) {}
 
     /** Closes all connections and fails the calls in flight. Idempotent. */

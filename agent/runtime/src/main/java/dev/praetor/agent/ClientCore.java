@@ -72,11 +72,11 @@ record ClientCore(
         Loops loops = agent.clientLoops();
         Dialer dialer =
                 new Dialer(loops, security, GoAddress.of(config.network().bind()));
-        ConnectionPool connectionPool = new ConnectionPool(dialer, PoolSettings.CLIENT);
+        HeartbeatPool heartbeats = gossip.heartbeats();
+        ConnectionPool connectionPool = new ConnectionPool(dialer, heartbeats == null ? PoolSettings.CLIENT : PoolSettings.WITHOUT_GOSSIP);
         Random random = new Random();
         Timers timers = time.timers();
         Sample failures = agent.metrics.counter("client.rpc.failed");
-        HeartbeatPool heartbeats = gossip.heartbeats();
         ServerChoice servers = heartbeats == null
                 ? new ServerSelector(gossip.servers(), server -> !security.usesTls(server), random, failures::increment)
                 : heartbeats.start(new HeartbeatSender.Transport(

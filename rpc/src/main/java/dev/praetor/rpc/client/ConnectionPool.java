@@ -24,9 +24,6 @@ public final class ConnectionPool implements CallClient {
 
     private static final int MAX_REPLY_SIZE = 1 << 30;
 
-    /** By default, a server accepts 100 connections from one address, however many cores that machine has. */
-    private static final int MAX_LOOPS = 16;
-
     static final String SHUT_DOWN = "rpc pool is shut down";
 
     private record PeerKey(ServerAddress server, EventLoop loop) {}
@@ -34,12 +31,14 @@ public final class ConnectionPool implements CallClient {
     private final Dialer dialer;
     private final Loops loops;
     private final Limits limits;
+    private final int maxLoops;
     private final ConcurrentMap<PeerKey, Peer> peers = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     public ConnectionPool(Dialer dialer, PoolSettings settings) {
         this.dialer = dialer;
         this.loops = dialer.loops();
+        this.maxLoops = settings.maxLoops();
         HeapPool replies = HeapPool.of(HeapShare.RPC_REPLIES);
         this.limits = new Limits(settings.idleStreams(), settings.idleTime(), MAX_REPLY_SIZE, replies);
     }
@@ -62,7 +61,7 @@ public final class ConnectionPool implements CallClient {
 
     private EventLoop loopFor(ServerAddress server) {
         int current = loops.currentNumber();
-        return loops.of(Math.floorMod(current < 0 ? server.hashCode() : current, MAX_LOOPS));
+        return loops.of(Math.floorMod(current < 0 ? server.hashCode() : current, maxLoops));
     }
 
     private void submit(PendingCall call, EventLoop loop) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * All calls to one server from one event loop: the current connection, the connections that are draining, and the calls
  * waiting for a connection. Confined to that event loop.
  */
-final class Peer implements DialListener {
+final class Peer {
 
     /** The limit on calls waiting for a connection or a stream. */
     private static final int MAX_WAITING = 16_384;
@@ -37,7 +37,9 @@ final class Peer implements DialListener {
     private final Deadlines deadlines;
     private @Nullable PooledConnection current;
     private @Nullable Future<?> idleTimer;
-    private boolean dialing;
+    /** The dial that the waiting calls depend on. */
+    private @Nullable Attempt dialing;
+
     private boolean serving;
     private boolean closed;
 
@@ -99,17 +101,34 @@ final class Peer implements DialListener {
 
     private void connect() {
         PooledConnection connection = current;
-        if (connection != null && connection.isUsable() || dialing) {
+        if (connection != null && connection.isUsable() || dialing != null) {
             return;
         }
-        dialing = true;
-        dialer.dial(server, PortProtocol.MULTIPLEX, loop, this);
+        dialing = new Attempt();
+        dialer.dial(server, PortProtocol.MULTIPLEX, loop, dialing);
     }
 
-    @Override
-    public void connected(Channel channel) {
-        dialing = false;
-        if (closed) {
+    /** One dial. After {@link #drain} there may be several, and the first to connect is used. */
+    private final class Attempt implements DialListener {
+
+        @Override
+        public void connected(Channel channel) {
+            dialing = null;
+            Peer.this.connected(channel);
+        }
+
+        @Override
+        public void failed(CallFailedException cause) {
+            if (equals(dialing)) {
+                dialing = null;
+                failWaiting(cause);
+            }
+            closeWhenUnused();
+        }
+    }
+
+    private void connected(Channel channel) {
+        if (closed || (current != null && current.isUsable())) {
             channel.close().addListener(done -> {});
             return;
         }
@@ -120,15 +139,12 @@ final class Peer implements DialListener {
         serveWaiting();
     }
 
-    @Override
-    public void failed(CallFailedException cause) {
-        dialing = false;
+    private void failWaiting(CallFailedException cause) {
         while (!waiting.isEmpty()) {
             PendingCall call = waiting.remove();
             deadlines.remove(call);
             call.complete(new Outcome.Failure<>(cause));
         }
-        closeWhenUnused();
     }
 
     /** Starts waiting calls for as long as the connection accepts them. */
@@ -177,8 +193,12 @@ final class Peer implements DialListener {
         }
     }
 
-    /** Makes the next call open a new connection. */
+    /**
+     * Makes the next call open a new connection. It does not wait for a dial in progress, which a load balancer may have
+     * passed to a frozen server. That dial goes on, because the server may only be busy.
+     */
     void drain() {
+        dialing = null;
         if (current != null) {
             current.drain();
         }
@@ -227,7 +247,7 @@ final class Peer implements DialListener {
     }
 
     private void closeWhenUnused() {
-        if (!closed && connections.isEmpty() && waiting.isEmpty() && !dialing) {
+        if (!closed && connections.isEmpty() && waiting.isEmpty() && dialing == null) {
             forget();
         }
     }

@@ -129,6 +129,31 @@ class ConnectionPoolTest {
     }
 
     @Test
+    void agentWithoutGossipHasOneConnectionUntilItDisconnects() throws Exception {
+        try (ConnectionPool single = new ConnectionPool(new Dialer(loops, TransportSecurity.PLAIN), PoolSettings.WITHOUT_GOSSIP)) {
+            for (int round = 1; round <= 2; round++) {
+                for (int number = 0; number < 2; number++) {
+                    Calls.get(loops.of(number).submit(() -> single.call(server, "Test.Echo", BODY, LONG)).get());
+                }
+                assertThat(connections).hasValue(round);
+                single.disconnect(server);
+            }
+        }
+    }
+
+    @Test
+    void callAfterADisconnectDoesNotWaitForTheDialInProgress() throws Exception {
+        // One task runs all three steps, so the first dial cannot have finished.
+        Reply<byte[]> reply = loops.of(0).submit(() -> {
+                    pool.call(server, "Test.Echo", BODY, LONG);
+                    pool.disconnect(server);
+                    return pool.call(server, "Test.Echo", BODY, LONG);
+                }).get();
+        assertThat(Calls.get(reply)).isEqualTo(BODY);
+        await().untilAsserted(() -> assertThat(connections).hasValue(2));
+    }
+
+    @Test
     void theLoopsOfALargeMachineShareConnections() throws Exception {
         try (Loops many = Loops.create(20);
                 ConnectionPool shared =
@@ -314,7 +339,7 @@ class ConnectionPoolTest {
     @Test
     void idleConnectionIsClosed() throws Exception {
         try (ConnectionPool shortIdlePool = new ConnectionPool(
-                new Dialer(loops, TransportSecurity.PLAIN), new PoolSettings(2, Duration.ofMillis(50)))) {
+                new Dialer(loops, TransportSecurity.PLAIN), new PoolSettings(2, Duration.ofMillis(50), 1))) {
             assertThat(Calls.get(shortIdlePool.call(server, "Test.Echo", BODY, LONG)))
                     .isEqualTo(BODY);
             await().until(() -> shortIdlePool.size() == 0);

@@ -78,6 +78,11 @@ public final class ServerSelector implements ServerChoice {
     }
 
     @Override
+    public List<ServerAddress> alternatives() {
+        return shuffled();
+    }
+
+    @Override
     public synchronized void prefer(ServerAddress server) {
         ordered().forEach((id, address) -> {
             if (address.equals(server)) {

@@ -35,6 +35,14 @@ public final class ServerClient {
          */
         ServerAddress server();
 
+        /**
+         * Changes when the open connections to {@link #server} should get no new calls. The address alone does not show
+         * that, because a load balancer leads each connection to another server.
+         */
+        default long generation() {
+            return 0;
+        }
+
         /** Called when an RPC to a server fails. */
         default void failed(ServerAddress server, String method, String reason) {}
 

@@ -2,6 +2,8 @@ package dev.praetor.server.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.rpc.ServerAddress;
+import java.util.stream.Stream;
 import dev.praetor.build.Seed;
 import dev.praetor.build.SeedSource;
 import dev.praetor.gossip.Member;
@@ -399,6 +401,51 @@ class HeartbeatsTest {
         fleet.join(Fleet.details("web", 1), "", Fleet.SERVERS).certificate = "db";
         fleet.advance(20);
         assertThat(fleet.health("web")).isEqualTo("critical");
+    }
+
+    @Test
+    void anotherServerThatRespondsToAProbeGetsTheNextRequest() {
+        Agent web = fleet.join(Fleet.details("web", 1), "", List.of(Fleet.BALANCER));
+        assertThat(web.sender.alternatives()).isEmpty();
+        fleet.advance(2);
+        assertThat(web.sender.alternatives()).extracting(ServerAddress::address).containsAll(Fleet.SERVERS).endsWith(Fleet.BALANCER);
+
+        ServerAddress balancer = web.sender.alternatives().getLast();
+        web.sender.prefer(balancer);
+        assertThat(web.sender.server()).isEqualTo(balancer);
+        fleet.advance(2);
+
+        long generation = web.sender.generation();
+        fleet.silent.add(web.server());
+        fleet.advance(10);
+        assertThat(web.sender.server()).isEqualTo(balancer);
+        assertThat(web.sender.generation()).isGreaterThan(generation);
+
+        web.frozen = true;
+        fleet.advance(25);
+        assertThat(web.sender.alternatives()).isEmpty();
+    }
+
+    @Test
+    void serversInRetryJoinDoNotDelayTheLoadBalancer() {
+        Agent web = fleet.join(Fleet.details("web", 1), "", Stream.concat(Fleet.SERVERS.stream(), Stream.of(Fleet.BALANCER)).toList());
+        web.behindBalancer = true;
+        fleet.advance(30);
+        fleet.silent.add(web.server());
+        fleet.advance(40);
+        assertThat(fleet.health("web")).isEqualTo("passing");
+        assertThat(fleet.everCritical).isEmpty();
+    }
+
+    @Test
+    void deniedAgentStillFindsALiveServerForItsOtherRequests() {
+        Agent web = fleet.join(Fleet.details("web", 1), "", Fleet.SERVERS);
+        web.certificate = "db";
+        fleet.advance(10);
+        InetSocketAddress first = web.sender.server().address();
+        fleet.kill(Fleet.SERVERS.indexOf(first));
+        fleet.advance(10);
+        assertThat(web.sender.server().address()).isNotEqualTo(first);
     }
 
     @Test

@@ -12,7 +12,7 @@ import dev.praetor.grpc.http2.GrpcObserver;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.client.Dialer;
-import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.members.ServerFailover;
 import dev.praetor.server.route.ServerClient;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public final class ClientReads implements AutoCloseable {
             Dialer dialer,
             CallClient connections,
             ServerClient.Destination current,
-            ServerRebalancer.Servers all) {}
+            ServerFailover all) {}
 
     private final Router router;
     private final Router dnsRouter;

@@ -15,14 +15,13 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.members.ServerFailover;
 import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -48,7 +47,7 @@ final class ServerOutage implements AutoCloseable {
     /** How long a check waits after its last probe. */
     private static final Duration LAST_WAIT = Duration.ofMillis(700);
 
-    /** The average time between two probes of a server during an outage. */
+    /** The average time between two rounds of probes during an outage. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /** The result of a check. */
@@ -60,13 +59,10 @@ final class ServerOutage implements AutoCloseable {
     }
 
     private final ServerClient.Destination current;
-    private final ServerRebalancer.Servers servers;
+    private final ServerFailover servers;
     private final ServerProbe probe;
     private final Timers timers;
     private final RandomGenerator random;
-
-    /** The servers that have not responded to a probe of the outage yet. A frozen one must not collect them. */
-    private final Set<ServerAddress> retrying = ConcurrentHashMap.newKeySet();
 
     @GuardedBy("this")
     private @Nullable Check running;
@@ -79,7 +75,7 @@ final class ServerOutage implements AutoCloseable {
 
     ServerOutage(
             ServerClient.Destination current,
-            ServerRebalancer.Servers servers,
+            ServerFailover servers,
             ServerProbe probe,
             Timers timers,
             RandomGenerator random) {
@@ -139,7 +135,7 @@ final class ServerOutage implements AutoCloseable {
         } catch (RpcException | TryAgainException none) {
             LOG.atDebug().log("no current server to probe");
         }
-        ordered.addAll(servers.shuffled());
+        ordered.addAll(servers.alternatives());
         return List.copyOf(ordered);
     }
 
@@ -217,17 +213,8 @@ final class ServerOutage implements AutoCloseable {
             return;
         }
         scheduleRetry();
-        for (ServerAddress server : servers.shuffled()) {
-            if (retrying.add(server)) {
-                send(server, responded -> {
-                    retrying.remove(server);
-                    if (responded && ongoing) {
-                        servers.prefer(server);
-                        end();
-                    }
-                });
-            }
-        }
+        // One server at a time, so that a fleet does not open a connection to each of the servers that have just returned.
+        new Check().probeFrom(currentFirst(), 0);
     }
 
     private synchronized void end() {

@@ -66,6 +66,7 @@ final class ServerStreams implements AutoCloseable {
     private final class Link implements DialListener {
 
         private final ServerAddress server;
+        private final long generation = servers.generation();
         private final Set<Attempt> waiting = new LinkedHashSet<>();
         private @Nullable ClientConnection connection;
 
@@ -151,6 +152,7 @@ final class ServerStreams implements AutoCloseable {
         Link link;
         boolean isNew;
         synchronized (this) {
+            links.computeIfPresent(server, (_, known) -> known.generation == servers.generation() ? known : null);
             isNew = !links.containsKey(server);
             link = links.computeIfAbsent(server, Link::new);
             old = current == null || current.equals(link) ? null : current.connection;

@@ -27,7 +27,7 @@ import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
-import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.members.ServerFailover;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,17 +102,14 @@ final class ClientReadsTest {
         throw new RpcException(NO_SERVERS);
     }
 
-    private static final class NoServers implements ServerRebalancer.Servers {
+    private static final class NoServers implements ServerFailover {
 
         @Override
-        public List<ServerAddress> shuffled() {
+        public List<ServerAddress> alternatives() {
             return List.of();
         }
 
         @Override
         public void prefer(ServerAddress server) {}
-
-        @Override
-        public void noneResponded() {}
     }
 }

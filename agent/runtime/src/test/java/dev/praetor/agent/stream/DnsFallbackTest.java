@@ -34,7 +34,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.members.ServerFailover;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,9 +84,9 @@ final class DnsFallbackTest {
 
     @BeforeEach
     void start() {
-        ServerRebalancer.Servers all = new ServerRebalancer.Servers() {
+        ServerFailover all = new ServerFailover() {
             @Override
-            public List<ServerAddress> shuffled() {
+            public List<ServerAddress> alternatives() {
                 return List.of(SECOND, FIRST);
             }
 
@@ -94,9 +94,6 @@ final class DnsFallbackTest {
             public void prefer(ServerAddress server) {
                 current = server;
             }
-
-            @Override
-            public void noneResponded() {}
         };
         ServerProbe probe = server -> switch (health.get(server)) {
             case UP -> Reply.of(META);

@@ -1,5 +1,7 @@
 package dev.praetor.server.heartbeat.client;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.SerialExecutor;
@@ -57,6 +59,9 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     /** In a larger datacenter, only about this many agents move to another server in each round of rebalancing. */
     private static final int MAX_MOVES = 1000;
 
+    /** Most configured addresses beyond these are those of former servers, and each delays the detection of an outage. */
+    private static final int MAX_CONFIGURED_ALTERNATIVES = 4;
+
     private static final String NO_SERVERS = "No known Consul servers";
 
     /** Must not block. */
@@ -88,14 +93,16 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     private final Executor executor = SerialExecutor.draining("heartbeat", Runnable::run);
     private final ServerCandidates candidates;
 
-    /** The server that last responded. */
+    /** The server that last responded. {@link #prefer} also sets it, because its caller retries a request at once. */
     private volatile @Nullable ServerAddress current;
 
     /** Whether no server responded in the last round, not even with an error. */
     private volatile boolean unreachable;
 
     private volatile List<InetSocketAddress> learned = List.of();
+    private volatile List<InetSocketAddress> configured = List.of();
     private volatile int members;
+    private final AtomicLong generation = new AtomicLong();
 
     private HeartbeatTimings timings = HeartbeatTimings.DEFAULT;
     private EventCursor cursor = EventCursor.NONE;
@@ -131,7 +138,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     public void addConfigured(List<InetSocketAddress> addresses) {
         executor.execute(() -> {
             candidates.addConfigured(addresses);
-            startIfIdle();
+            addressesChanged();
         });
     }
 
@@ -139,12 +146,13 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     public void setLearned(List<InetSocketAddress> addresses) {
         executor.execute(() -> {
             candidates.setLearned(addresses);
-            learned = candidates.learned();
-            startIfIdle();
+            addressesChanged();
         });
     }
 
-    private void startIfIdle() {
+    private void addressesChanged() {
+        learned = candidates.learned();
+        configured = candidates.configured();
         if (cancel == null) {
             tryNext();
         }
@@ -230,7 +238,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     }
 
     private void responded(ServerAddress server, HeartbeatResponse response, boolean held) {
-        if (!server.equals(current) || rounds > 0) {
+        if (!held) {
             LOG.atLevel(current == null || failures > 0 ? Level.INFO : Level.DEBUG)
                     .addKeyValue("server", server.hostAndPort())
                     .log("sending heartbeats to server");
@@ -264,18 +272,25 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     /** Only a new connection can reach another server at the same address. */
     private void leaveLoadBalancer(ServerAddress server) {
         if (!candidates.isLearned(server.address())) {
-            transport.calls().disconnect(server);
+            disconnect(server);
+        }
+    }
+
+    private void disconnect(ServerAddress server) {
+        transport.calls().disconnect(server);
+        if (server.equals(current)) {
+            generation.incrementAndGet();
         }
     }
 
     private void attemptFailed(ServerAddress server, Throwable cause, boolean timedOut) {
         if (cause instanceof CallFailedException failure && failure.sent()) {
             // The connection may lead nowhere, as after a NAT has forgotten it.
-            transport.calls().disconnect(server);
-        } else if (cause instanceof RemoteException) {
+            disconnect(server);
+        } else {
             leaveLoadBalancer(server);
         }
-        if (current == null && ErrorCode.of(cause).isDenial()) {
+        if (ErrorCode.of(cause).isDenial()) {
             // Setting a better token through the API needs a server that can resolve the caller's own.
             current = server;
         }
@@ -338,6 +353,11 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         throw server == null ? new RpcException(NO_SERVERS) : new TryAgainException(NO_SERVERS);
     }
 
+    @Override
+    public long generation() {
+        return generation.get();
+    }
+
     /** The heartbeat in flight notices the same failure, and moves on. */
     @Override
     public void failed(ServerAddress server, String method, String error) {
@@ -351,6 +371,17 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     @Override
     public void unavailable() {
         transport.onFailure().run();
+    }
+
+    /** Empty after a round without a response: from then on only the heartbeats dial, and {@link #server} shows when one works. */
+    @Override
+    public List<ServerAddress> alternatives() {
+        if (current == null || unreachable) {
+            return List.of();
+        }
+        return Stream.concat(learned.stream(), configured.stream().limit(MAX_CONFIGURED_ALTERNATIVES))
+                .map(this::serverAt)
+                .toList();
     }
 
     @Override
@@ -367,11 +398,12 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     @Override
     public void prefer(ServerAddress server) {
-        executor.execute(() -> {
-            if (!server.equals(current) && failures == 0) {
-                send(server, false);
-            }
-        });
+        ServerAddress previous = current;
+        // An agent that no server has accepted, as after a name conflict, must not start to send other RPCs.
+        if (previous != null && !previous.equals(server)) {
+            current = server;
+            executor.execute(() -> send(server, false));
+        }
     }
 
     /** Does nothing: the heartbeats keep trying. */

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The <em>configured</em> addresses come from {@code retry_join}, and the <em>learned</em> ones from the servers. Behind
  * a load balancer, every learned address may be unreachable, and each costs a timeout. So the two kinds take turns,
- * starting with the kind that last worked. Not thread-safe.
+ * starting with the kind that last worked. If that was a configured address, those get two attempts per turn, because a
+ * load balancer may choose the same frozen server again. An address of both kinds counts as learned, so that the servers
+ * in {@code retry_join} do not delay the load balancer next to them. Not thread-safe.
  */
 final class ServerCandidates {
 
@@ -30,7 +32,8 @@ final class ServerCandidates {
     /** The configured addresses, with the one that was added longest ago first. */
     private final SequencedSet<InetSocketAddress> byAge = new LinkedHashSet<>();
 
-    private boolean learnedIsNext = true;
+    private boolean learnedWorked = true;
+    private long attempts;
 
     ServerCandidates(RandomGenerator random) {
         this.random = random;
@@ -41,11 +44,16 @@ final class ServerCandidates {
         while (byAge.size() > MAX_CONFIGURED) {
             byAge.removeFirst();
         }
-        replace(configured, byAge);
+        updateConfigured();
     }
 
     void setLearned(List<InetSocketAddress> addresses) {
         replace(learned, addresses);
+        updateConfigured();
+    }
+
+    private void updateConfigured() {
+        replace(configured, byAge.stream().filter(address -> !isLearned(address)).toList());
     }
 
     /** New addresses get a random position, so that agents spread over the servers. */
@@ -62,6 +70,10 @@ final class ServerCandidates {
         return List.copyOf(learned);
     }
 
+    List<InetSocketAddress> configured() {
+        return List.copyOf(configured);
+    }
+
     /** Returns whether an address is known to be a server's own, and so is not a load balancer's. */
     boolean isLearned(InetSocketAddress address) {
         return learned.contains(address);
@@ -75,12 +87,13 @@ final class ServerCandidates {
     /** Returns the address to try next, or null if there is none. */
     @Nullable
     InetSocketAddress next() {
+        boolean learnedIsNext = learnedWorked ? attempts % 2 == 0 : attempts % 3 == 2;
+        attempts++;
         List<InetSocketAddress> order =
                 configured.isEmpty() || (learnedIsNext && !learned.isEmpty()) ? learned : configured;
         if (order.isEmpty()) {
             return null;
         }
-        learnedIsNext = !learnedIsNext;
         InetSocketAddress address = order.getFirst();
         moveToEnd(address);
         return address;
@@ -88,7 +101,8 @@ final class ServerCandidates {
 
     /** Notes that a server responded at an address. When it stops doing so, others of the same kind are next. */
     void worked(InetSocketAddress address) {
-        learnedIsNext = isLearned(address);
+        learnedWorked = isLearned(address);
+        attempts = 0;
         moveToEnd(address);
     }
 
