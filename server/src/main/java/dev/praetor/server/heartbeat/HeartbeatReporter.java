@@ -75,13 +75,21 @@ final class HeartbeatReporter {
     /** Passes a heartbeat to the receiver, and starts to report if it is the first. Thread-safe. */
     Reply<HeartbeatResponse> receive(HeartbeatRequest request) {
         if (!running) {
-            receiver.update(new HeartbeatReceiver.Conditions(timings.get(), ServerList.of(servers), false));
+            receiver.update(new HeartbeatReceiver.Conditions(timings.get(), serverList(), false));
         }
         Reply<HeartbeatResponse> reply = receiver.receive(request);
         if (!running) {
             executor.execute(this::start);
         }
         return reply;
+    }
+
+    private ServerList serverList() {
+        ServerList known = ServerList.of(servers);
+        // A server that has restarted alone knows only itself. Its agents must not forget the others, and ignore an empty list.
+        boolean isPartial = context.consensus().leadership().leaderId().isEmpty()
+                && known.servers().size() < context.consensus().members().size();
+        return isPartial ? ServerList.EMPTY : known;
     }
 
     /** Returns whether this server reports in a session. Thread-safe. */
@@ -132,7 +140,7 @@ final class HeartbeatReporter {
         tickedAt = now;
         receiver.update(new HeartbeatReceiver.Conditions(
                 current,
-                ServerList.of(servers),
+                serverList(),
                 now - heardAt > current.patience().toNanos()));
         receiver.tick(hasHandshakeBacklog());
         report();

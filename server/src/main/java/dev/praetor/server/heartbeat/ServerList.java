@@ -14,6 +14,8 @@ import java.util.UUID;
 /** The servers that agents without gossip learn of, and a hash that is the same on every server with the same list. */
 record ServerList(List<AdvertisedServer> servers, long hash) {
 
+    static final ServerList EMPTY = new ServerList(List.of(), 0);
+
     static ServerList of(LanServers lan) {
         List<AdvertisedServer> servers = lan.present().stream()
                 .map(ServerMember::member)

@@ -1,5 +1,6 @@
 package dev.praetor.server.snapshot;
 
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
@@ -41,7 +42,7 @@ public final class SnapshotClient implements SnapshotService {
     private <T> Reply<T> onServer(Function<ServerAddress, Reply<T>> action) {
         try {
             return action.apply(destination.server());
-        } catch (RpcException e) {
+        } catch (RpcException | TryAgainException e) {
             return Reply.failed(e);
         }
     }

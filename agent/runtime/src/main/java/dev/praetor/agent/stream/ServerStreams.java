@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.protocol.TryAgainException;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.ResponseListener;
@@ -136,7 +137,7 @@ final class ServerStreams implements AutoCloseable {
             if (established != null) {
                 attempt.begin(server, established);
             }
-        } catch (RpcException e) {
+        } catch (RpcException | TryAgainException e) {
             attempt.ended(new Status(Code.FAILED_PRECONDITION, String.valueOf(e.getMessage())));
         }
         return attempt;

@@ -3,6 +3,9 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.MessageWriter;
@@ -71,6 +74,7 @@ final class StreamedHealthTest {
     private final Queue<Responder> subscriptions = new ConcurrentLinkedQueue<>();
     private final Queue<Query> queries = new ConcurrentLinkedQueue<>();
     private volatile boolean reachable = true;
+    private volatile RuntimeException noServer = new RpcException(NO_SERVERS);
     private ServerPort port;
     private StreamedHealth health;
 
@@ -86,7 +90,7 @@ final class StreamedHealthTest {
         ServerAddress server = new ServerAddress("dc1", "s1", port.bind(new InetSocketAddress("127.0.0.1", 0)), false);
         ServerStreams streams = new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), () -> {
             if (!reachable) {
-                throw new RpcException(NO_SERVERS);
+                throw noServer;
             }
             return server;
         });
@@ -213,8 +217,13 @@ final class StreamedHealthTest {
         assertThat(cache.join()).isEqualTo(NO_SERVERS);
     }
 
-    @Test
-    void servesTheLastKnownInstancesUntilAServerIsBack() {
+    /** An agent without gossip has servers that are only unreachable, so its error allows a retry. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void servesTheLastKnownInstancesUntilAServerIsBack(boolean withoutGossip) {
+        if (withoutGossip) {
+            noServer = new TryAgainException(NO_SERVERS);
+        }
         loseServers(subscribeToDb());
         next(queries).reply().fail(new RpcException(NO_SERVERS));
         assertThat(read("db", 1, false)).isCompletedWithValue(List.of("db1"));

@@ -318,7 +318,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
             return "the server does not support agents without gossip; upgrade the servers to Praetor 0.5.0 or later,"
                     + " or set gossip_lan.enabled = true";
         }
-        return cause.getMessage() + (code.isDenial() ? "; the agent token needs node:write on this node" : "");
+        return cause.getMessage() + (code.isDenial() ? "; heartbeats need this node's certificate, or an agent token with node:write on it" : "");
     }
 
     /** Returns the pause before the next round. It stays well below the expiry time, which restarts with the servers. */
