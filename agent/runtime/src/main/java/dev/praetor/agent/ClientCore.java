@@ -73,7 +73,8 @@ record ClientCore(
         Dialer dialer =
                 new Dialer(loops, security, GoAddress.of(config.network().bind()));
         HeartbeatPool heartbeats = gossip.heartbeats();
-        ConnectionPool connectionPool = new ConnectionPool(dialer, heartbeats == null ? PoolSettings.CLIENT : PoolSettings.WITHOUT_GOSSIP);
+        ConnectionPool connectionPool =
+                new ConnectionPool(dialer, heartbeats == null ? PoolSettings.CLIENT : PoolSettings.WITHOUT_GOSSIP);
         Random random = new Random();
         Timers timers = time.timers();
         Sample failures = agent.metrics.counter("client.rpc.failed");

@@ -23,12 +23,14 @@ final class RunningChecks implements AutoCloseable {
 
     private final SmallServer server;
     private final HttpServer target;
+    private final BeatingAgent agent;
     private final ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor();
     private final AtomicInteger probes = new AtomicInteger();
     private final AtomicInteger heartbeats = new AtomicInteger();
 
     RunningChecks(SmallServer server) {
         this.server = server;
+        agent = new BeatingAgent(server);
         try {
             target = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         } catch (IOException e) {
@@ -71,17 +73,19 @@ final class RunningChecks implements AutoCloseable {
         }
     }
 
-    /** Waits until the server has accepted another heartbeat and sent another probe. */
+    /** Waits until the server has accepted another heartbeat and sent another probe, and its agent without gossip is alive. */
     void awaitProgress() {
         int probesBefore = probes.get();
         int heartbeatsBefore = heartbeats.get();
         await("a probe").atMost(SmallServer.TIMEOUT).until(() -> probes.get() > probesBefore);
         await("a heartbeat").atMost(SmallServer.TIMEOUT).until(() -> heartbeats.get() > heartbeatsBefore);
+        agent.awaitAlive();
     }
 
     @Override
     public void close() {
         heart.shutdownNow();
         target.stop(0);
+        agent.close();
     }
 }

@@ -130,10 +130,13 @@ class ConnectionPoolTest {
 
     @Test
     void agentWithoutGossipHasOneConnectionUntilItDisconnects() throws Exception {
-        try (ConnectionPool single = new ConnectionPool(new Dialer(loops, TransportSecurity.PLAIN), PoolSettings.WITHOUT_GOSSIP)) {
+        try (ConnectionPool single =
+                new ConnectionPool(new Dialer(loops, TransportSecurity.PLAIN), PoolSettings.WITHOUT_GOSSIP)) {
             for (int round = 1; round <= 2; round++) {
                 for (int number = 0; number < 2; number++) {
-                    Calls.get(loops.of(number).submit(() -> single.call(server, "Test.Echo", BODY, LONG)).get());
+                    Calls.get(loops.of(number)
+                            .submit(() -> single.call(server, "Test.Echo", BODY, LONG))
+                            .get());
                 }
                 assertThat(connections).hasValue(round);
                 single.disconnect(server);
@@ -144,11 +147,13 @@ class ConnectionPoolTest {
     @Test
     void callAfterADisconnectDoesNotWaitForTheDialInProgress() throws Exception {
         // One task runs all three steps, so the first dial cannot have finished.
-        Reply<byte[]> reply = loops.of(0).submit(() -> {
+        Reply<byte[]> reply = loops.of(0)
+                .submit(() -> {
                     pool.call(server, "Test.Echo", BODY, LONG);
                     pool.disconnect(server);
                     return pool.call(server, "Test.Echo", BODY, LONG);
-                }).get();
+                })
+                .get();
         assertThat(Calls.get(reply)).isEqualTo(BODY);
         await().untilAsserted(() -> assertThat(connections).hasValue(2));
     }

@@ -86,7 +86,8 @@ final class HeartbeatReporter {
 
     private ServerList serverList() {
         ServerList known = ServerList.of(servers);
-        // A server that has restarted alone knows only itself. Its agents must not forget the others, and ignore an empty list.
+        // A server that has restarted alone knows only itself. Its agents must not forget the others, and ignore an
+        // empty list.
         boolean isPartial = context.consensus().leadership().leaderId().isEmpty()
                 && known.servers().size() < context.consensus().members().size();
         return isPartial ? ServerList.EMPTY : known;
@@ -139,9 +140,7 @@ final class HeartbeatReporter {
         }
         tickedAt = now;
         receiver.update(new HeartbeatReceiver.Conditions(
-                current,
-                serverList(),
-                now - heardAt > current.patience().toNanos()));
+                current, serverList(), now - heardAt > current.patience().toNanos()));
         receiver.tick(hasHandshakeBacklog());
         report();
     }

@@ -1,9 +1,9 @@
 package dev.praetor.server.snapshot;
 
-import dev.praetor.protocol.TryAgainException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.ServerAddress;

@@ -2,8 +2,6 @@ package dev.praetor.server.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.rpc.ServerAddress;
-import java.util.stream.Stream;
 import dev.praetor.build.Seed;
 import dev.praetor.build.SeedSource;
 import dev.praetor.gossip.Member;
@@ -19,6 +17,7 @@ import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.event.EventNames;
 import dev.praetor.protocol.settings.CleanupSettings;
+import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
@@ -34,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -408,7 +408,10 @@ class HeartbeatsTest {
         Agent web = fleet.join(Fleet.details("web", 1), "", List.of(Fleet.BALANCER));
         assertThat(web.sender.alternatives()).isEmpty();
         fleet.advance(2);
-        assertThat(web.sender.alternatives()).extracting(ServerAddress::address).containsAll(Fleet.SERVERS).endsWith(Fleet.BALANCER);
+        assertThat(web.sender.alternatives())
+                .extracting(ServerAddress::address)
+                .containsAll(Fleet.SERVERS)
+                .endsWith(Fleet.BALANCER);
 
         ServerAddress balancer = web.sender.alternatives().getLast();
         web.sender.prefer(balancer);
@@ -428,7 +431,10 @@ class HeartbeatsTest {
 
     @Test
     void serversInRetryJoinDoNotDelayTheLoadBalancer() {
-        Agent web = fleet.join(Fleet.details("web", 1), "", Stream.concat(Fleet.SERVERS.stream(), Stream.of(Fleet.BALANCER)).toList());
+        Agent web = fleet.join(
+                Fleet.details("web", 1),
+                "",
+                Stream.concat(Fleet.SERVERS.stream(), Stream.of(Fleet.BALANCER)).toList());
         web.behindBalancer = true;
         fleet.advance(30);
         fleet.silent.add(web.server());

@@ -213,7 +213,8 @@ final class ServerOutage implements AutoCloseable {
             return;
         }
         scheduleRetry();
-        // One server at a time, so that a fleet does not open a connection to each of the servers that have just returned.
+        // One server at a time, so that a fleet does not open a connection to each of the servers that have just
+        // returned.
         new Check().probeFrom(currentFirst(), 0);
     }
 

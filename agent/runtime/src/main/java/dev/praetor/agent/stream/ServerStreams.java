@@ -1,6 +1,5 @@
 package dev.praetor.agent.stream;
 
-import dev.praetor.protocol.TryAgainException;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.ResponseListener;
@@ -9,6 +8,7 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.http2.GrpcObserver;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.ServerAddress;

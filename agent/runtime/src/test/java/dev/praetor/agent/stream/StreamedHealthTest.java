@@ -3,9 +3,6 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.praetor.protocol.TryAgainException;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.MessageWriter;
@@ -32,6 +29,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.settings.QueryTimes;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.PortProtocol;
@@ -56,6 +54,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client agent that streams service health from a server with scripted events. */
 final class StreamedHealthTest {

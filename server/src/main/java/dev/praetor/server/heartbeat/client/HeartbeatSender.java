@@ -1,7 +1,5 @@
 package dev.praetor.server.heartbeat.client;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.SerialExecutor;
@@ -31,8 +29,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -318,7 +318,10 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
             return "the server does not support agents without gossip; upgrade the servers to Praetor 0.5.0 or later,"
                     + " or set gossip_lan.enabled = true";
         }
-        return cause.getMessage() + (code.isDenial() ? "; heartbeats need this node's certificate, or an agent token with node:write on it" : "");
+        return cause.getMessage()
+                + (code.isDenial()
+                        ? "; heartbeats need this node's certificate, or an agent token with node:write on it"
+                        : "");
     }
 
     /** Returns the pause before the next round. It stays well below the expiry time, which restarts with the servers. */

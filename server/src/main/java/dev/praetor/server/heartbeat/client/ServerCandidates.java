@@ -53,7 +53,9 @@ final class ServerCandidates {
     }
 
     private void updateConfigured() {
-        replace(configured, byAge.stream().filter(address -> !isLearned(address)).toList());
+        replace(
+                configured,
+                byAge.stream().filter(address -> !isLearned(address)).toList());
     }
 
     /** New addresses get a random position, so that agents spread over the servers. */
