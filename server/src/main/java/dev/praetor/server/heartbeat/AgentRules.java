@@ -8,11 +8,14 @@ import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.Uuids;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.server.members.MemberIdentity;
 import dev.praetor.server.members.ServerMember;
+import dev.praetor.state.migration.MigrationStateModule;
 import java.net.InetAddress;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -55,6 +58,11 @@ record AgentRules(String datacenter, Consensus consensus, AllMembers members, Bo
     /** Returns why an agent cannot be a member at the moment, or null. A name belongs to its first live agent. */
     @Nullable
     String objection(AgentDetails agent) {
+        StoredMigration migration = MigrationStateModule.read(consensus.snapshot());
+        if (migration != null && !migration.isIn(MigrationRecord.ACTIVE)) {
+            return "This server is a standby, and Consul does not support agents without gossip; finish the takeover,"
+                    + " or set gossip_lan.enabled = true";
+        }
         if (Agentless.isNode(agent.name()) && agentlessReserved.getAsBoolean()) {
             return Agentless.RESERVED_NAME;
         }
