@@ -147,15 +147,15 @@ class RpcRateLimiterTest {
         assertThat(allowed(WRITE)).isEqualTo(30);
     }
 
-    /** Methods that manage the servers themselves are exempt; every other method is a read or a write. */
+    /** Methods that manage the servers or keep agents alive are exempt; every other method is a read or a write. */
     @Test
     void classifiesEveryMethod() {
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.name();
             boolean exempt = name.matches(
-                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|Server(Status|Settings)|Doctor|Recover.*|.*Journal.*|.*Probes)");
+                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|Server(Status|Settings)|Doctor|Recover.*|.*Journal.*|.*Probes|Heartbeat|ReportAgents|ConfirmAgentReports)");
             boolean writes = name.matches(
-                            "Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|OfferSettings|Migration(Run|Back)|Rollback|EraseHistory|SetExpiringKey)")
+                            "Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|OfferSettings|Migration(Run|Back)|Rollback|EraseHistory|SetExpiringKey|ForceLeave.*)")
                     || !name.equals("Join.Renew")
                             && name.matches(
                                     ".*(Apply|ApplyBatch|VIPs|Sign|SignIntermediate|Set|Delete|Clone|BootstrapTokens|Login|Logout|egister|Remove|RemovalDone|Update|Fire|Renew|InitialConfiguration)");
