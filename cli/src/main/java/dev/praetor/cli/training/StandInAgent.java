@@ -35,7 +35,9 @@ import javax.security.auth.x500.X500Principal;
  */
 public final class StandInAgent {
 
-    private static final Duration TRAINING_LIMIT = Duration.ofMinutes(5);
+    /** Training runs at low priority, so a busy machine stretches it. The launcher's lock expires after 30 minutes. */
+    private static final Duration TRAINING_LIMIT = Duration.ofMinutes(25);
+
     private static final int READ_MILLIS = 30_000;
     private static final int MAX_REQUEST_BYTES = 8192;
 

@@ -26,7 +26,9 @@ import java.util.stream.Stream;
  */
 public final class Training {
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    /** Packages may be built at idle priority, which leaves the agents about 1% of a busy machine. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(15);
+
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TIME_PER_ROLE = Duration.ofSeconds(5);
 
@@ -69,7 +71,7 @@ public final class Training {
     }
 
     /**
-     * Exits with status 1 if the agent's process exits before it responds, or if it does not respond within two
+     * Exits with status 1 if the agent's process exits before it responds, or if it does not respond within 15
      * minutes. Later failures, such as timeouts on a busy machine, are printed and skipped, and the cache is built from
      * the remaining steps.
      *
