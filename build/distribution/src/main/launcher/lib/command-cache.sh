@@ -74,6 +74,8 @@ open_user_directory() {
         *) return 1 ;;
     esac
     [ -O "$1" ] && [ -w "$1" ] && ! [ -L "$1" ] && directory=$(cd -P "$1" && pwd) || return 1
+    # In /tmp, another user could swap a link to one of this user's directories in and out between those checks.
+    [ "${directory##*/}" = "${1##*/}" ] || return 1
     find_sealed "$directory"
     is_private "${cache_file:-$directory}" && return
     cache_file=''
