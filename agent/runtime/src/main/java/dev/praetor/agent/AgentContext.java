@@ -51,8 +51,8 @@ final class AgentContext {
     final Router router;
 
     /**
-     * The only event loop for HTTP, gRPC and RPC on a client agent with few cores, so that a forwarded request wakes no
-     * second thread. Null if the HTTP API and the core each create their own loops.
+     * The only event loop for HTTP, gRPC and RPC on a client agent with few cores, so that the thread that receives a
+     * request also forwards it. Null if the HTTP API and the core each create their own loops.
      */
     final @Nullable Loops sharedLoop;
 
