@@ -15,14 +15,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Uses the agent's token for DNS while it has the {@link DnsPolicy}. It polls, because a blocking query would wake every
- * agent for each login.
+ * agent for each login. Owned by one thread.
  */
-record DnsAccess(EnrolledAgent agent, MembershipFiles files, GossipPools gossip) implements Routine {
+final class DnsAccess implements Routine {
 
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
     /** Limits a cluster of any size to 50 requests per second. */
     private static final Duration INTERVAL_PER_MEMBER = Duration.ofMillis(20);
+
+    private final EnrolledAgent agent;
+    private final MembershipFiles files;
+    private final GossipPools gossip;
+    private Duration interval = Duration.ZERO;
+
+    DnsAccess(EnrolledAgent agent, MembershipFiles files, GossipPools gossip) {
+        this.agent = agent;
+        this.files = files;
+        this.gossip = gossip;
+    }
 
     @Override
     public Duration runOnce() throws IOException, InterruptedException {
@@ -36,8 +47,17 @@ record DnsAccess(EnrolledAgent agent, MembershipFiles files, GossipPools gossip)
             agent.tokens().useEnrolledForDns(enabled);
             files.setDnsEnabled(enabled);
         }
-        return MIN_INTERVAL.plus(
-                INTERVAL_PER_MEMBER.multipliedBy(gossip.pools().lan().aliveMembers()));
+        interval = nextInterval(interval, gossip.pools().lan().aliveMembers());
+        return interval;
+    }
+
+    /**
+     * Starts short and doubles, because a new node's token gets the policy a moment after its enrollment, and the final
+     * interval of a large fleet is many minutes.
+     */
+    static Duration nextInterval(Duration previous, int members) {
+        Duration longest = MIN_INTERVAL.plus(INTERVAL_PER_MEMBER.multipliedBy(members));
+        return Duration.ofMillis(Math.clamp(2 * previous.toMillis(), MIN_INTERVAL.toMillis(), longest.toMillis()));
     }
 
     private static boolean hasPolicy(ACLToken token) {

@@ -24,10 +24,14 @@ final class DnsPolicyLinker implements PollingTask.Planner {
 
     private static final int MAX_BATCH_SIZE = 256;
 
+    /** Any token's change, such as a login, needs a scan of all nodes. A larger fleet is scanned less often. */
+    private static final int NODES_PER_POLL = 10_000;
+
     /** Cleared once the policy has existed, because deleting it must disable DNS. */
     private boolean createsPolicy;
 
     private long checkedIndex;
+    private int pollsToSkip;
 
     DnsPolicyLinker(boolean createsPolicy) {
         this.createsPolicy = createsPolicy;
@@ -44,6 +48,10 @@ final class DnsPolicyLinker implements PollingTask.Planner {
         long index = Math.max(
                 state.table(AclTables.TOKENS).lastChange(),
                 state.table(AclTables.POLICIES).lastChange());
+        if (pollsToSkip > 0) {
+            pollsToSkip--;
+            return null;
+        }
         if (index == checkedIndex) {
             return null;
         }
@@ -53,6 +61,9 @@ final class DnsPolicyLinker implements PollingTask.Planner {
                 .limit(MAX_BATCH_SIZE)
                 .map(token -> withLink(state, token, policy))
                 .toList();
+        if (updated.size() < MAX_BATCH_SIZE) {
+            pollsToSkip = state.table(JoinTables.NODES).rows().size() / NODES_PER_POLL;
+        }
         if (updated.isEmpty()) {
             checkedIndex = index;
             return null;
