@@ -86,6 +86,11 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
     }
 
     private void onTimeout(ChannelHandlerContext context) {
+        if (context.pipeline().get(HANDSHAKE_NAME) instanceof QueuedHandshake steps && steps.isWaiting()) {
+            // Hundreds per second end this way in a reconnect storm, and their clients did nothing wrong.
+            reject(context, QueuedHandshake.BACKLOG_FULL);
+            return;
+        }
         LOG.atError()
                 .addKeyValue("conn", from(context))
                 .addKeyValue("error", "read tcp " + endpoints(context) + ": i/o timeout")

@@ -13,7 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
  */
 final class QueuedHandshake extends ChannelOutboundHandlerAdapter implements Executor {
 
-    private static final String BACKLOG_FULL =
+    static final String BACKLOG_FULL =
             "rejecting RPC connections, because too many TLS handshakes are waiting; the clients will retry";
 
     private final HandshakeScheduler queue;
@@ -43,6 +43,11 @@ final class QueuedHandshake extends ChannelOutboundHandlerAdapter implements Exe
         setPaused(true);
         queue.submit(new Step(task), urgent);
         urgent = true;
+    }
+
+    /** Returns whether the handshake waits for the scheduler, and not for the client. */
+    boolean isWaiting() {
+        return paused;
     }
 
     private void setPaused(boolean pause) {
