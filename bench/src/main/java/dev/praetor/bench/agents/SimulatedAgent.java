@@ -48,16 +48,16 @@ public final class SimulatedAgent {
     private volatile boolean wasFailed;
     private volatile String error = "";
 
-    SimulatedAgent(Credentials credentials, Loops loops, TransportSecurity tls, Timers timers) {
+    SimulatedAgent(Credentials credentials, Loops loops, TransportSecurity tls, Timers timers, RetryPacer retries) {
         this.node = credentials.node();
         this.timers = timers;
         InetAddress address = address(credentials.number());
-        connections = new ConnectionPool(new Dialer(loops, tls, address), PoolSettings.CLIENT);
+        connections = new ConnectionPool(new Dialer(loops, tls, address), PoolSettings.WITHOUT_GOSSIP);
         sender = new HeartbeatSender(
                 DATACENTER,
                 HeartbeatMembers.describe(
                         node, UUID.randomUUID().toString(), address, credentials.enrollment(), Duration.ZERO),
-                new HeartbeatSender.Transport(connections, credentials::token, Clock.SYSTEM, timers, random, () -> {}),
+                new HeartbeatSender.Transport(connections, credentials::token, Clock.SYSTEM, retries, random, () -> {}),
                 new Responses());
         PeerClient client = new PeerClient(connections);
         requests = new IdleRequests(node, credentials.token(), client, sender, timers);

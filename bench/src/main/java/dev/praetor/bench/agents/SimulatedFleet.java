@@ -45,12 +45,14 @@ public final class SimulatedFleet implements Closeable {
     private final FleetTls tls;
     private final Loops loops = Loops.create(1);
     private final Time time = Time.system();
+    private final RetryPacer retries = new RetryPacer(time.timers(), loops.of(0));
     private final Queue<SimulatedAgent> agents = new ConcurrentLinkedQueue<>();
     private final AtomicInteger nextNumber = new AtomicInteger();
     private volatile boolean closed;
 
     public SimulatedFleet() throws IOException {
         tls = new FleetTls(key);
+        retries.start();
     }
 
     /**
@@ -85,7 +87,7 @@ public final class SimulatedFleet implements Closeable {
                 byte[] response = client.download(Requests.post("/v1/praetor/join", new String(request, UTF_8)));
                 Credentials credentials = credentials(
                         number, node, JsonReader.decode(response, JoinResponseCodec.INSTANCE, JsonMode.LENIENT));
-                agents.add(new SimulatedAgent(credentials, loops, tls.of(credentials), time.timers()));
+                agents.add(new SimulatedAgent(credentials, loops, tls.of(credentials), time.timers(), retries));
             }
         }
         return true;
@@ -119,7 +121,7 @@ public final class SimulatedFleet implements Closeable {
     public void close() {
         closed = true;
         agents.forEach(SimulatedAgent::kill);
-        loops.close();
         time.timers().close();
+        loops.close();
     }
 }

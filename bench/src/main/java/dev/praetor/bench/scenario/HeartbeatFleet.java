@@ -31,7 +31,7 @@ public final class HeartbeatFleet {
 
     public static final String NAME = "fleet";
 
-    /** The agents start as in a rollout: this many at a time are connecting. Reconnects after the kill are not paced. */
+    /** The agents start as in a rollout: this many at a time are connecting. */
     private static final int CONNECTING = 64;
 
     /** The number of agents that are killed while the cluster is healthy, and again together with the leader. */
