@@ -62,7 +62,8 @@ record Options(
                            audit-kv-get, backup-put, kv-put-no-history, history-1m,
                            mesh-60, mesh-300, peering-50, gateway-routes-50,
                            mesh-3000, peering-1000, gateway-routes-1000 (these three run only if named),
-                           agentless, fleet (only if named, and only for Praetor),
+                           agentless (only if named, and only for Praetor),
+                           fleet (the same; it needs bench/target/lib/* on the class path),
                            gossip-600, gossip-2000 (only if named; the first needs Go, the second 8 GB),
                            https-new, https-new-early, https-new-certificates, https-new-certificates-early,
                            https-kept (the subject generates the certificates)
