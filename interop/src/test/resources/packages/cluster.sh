@@ -25,6 +25,11 @@ api() {
 }
 export -f api
 
+# as TOKEN COMMAND...: runs a command with another token.
+as() {
+    CONSUL_HTTP_TOKEN=$1 "${@:2}"
+}
+
 # init_cluster MACHINE [FLAG...]: starts a first server, and exports the management token on that machine.
 init_cluster() {
     on "$1" <<END || give_up "init failed on $1"
@@ -33,7 +38,7 @@ END
     eventually "on $1 <<<'api catalog/nodes' | grep $1"
 }
 
-# join_cluster TOKEN MACHINE...: joins and starts the machines concurrently.
+# join_cluster TOKEN MACHINE...: joins and starts the machines concurrently. Flags may precede the token in the same argument.
 join_cluster() {
     local machine job started=()
     for machine in "${@:2}"; do

@@ -1,5 +1,6 @@
 package dev.praetor.interop.fault;
 
+import dev.praetor.interop.fault.workload.AgentWithoutGossip;
 import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
@@ -33,7 +34,7 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
     /** The result of a run. */
-    record Result(CheckResult checkResult, List<String> timelineViolations, Tally faults) {}
+    record Result(CheckResult checkResult, List<String> timelineViolations, List<String> agentViolations, Tally faults) {}
 
     /** Runs the test and prints a report. */
     Result run(Path directory) throws IOException {
@@ -42,6 +43,7 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
         Tally faults = new Tally();
         List<Duration> recoveries = new ArrayList<>();
         try (Cluster cluster = Cluster.start(withJvmOptions().with("agentless { agent_api = true }"), directory);
+                AgentWithoutGossip agent = layout.servers() > 1 ? new AgentWithoutGossip(cluster) : null;
                 Workload workload = Workload.start(cluster, random.split());
                 TimelineWorkload timeline =
                         layout.servers() > 1 ? TimelineWorkload.start(cluster, random.split()) : null) {
@@ -72,7 +74,7 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
             List<String> timelineViolations = timeline == null ? List.of() : timeline.evaluate();
             CheckResult checkResult = workload.evaluate();
             report(checkResult, faults, recoveries);
-            return new Result(checkResult, timelineViolations, faults);
+            return new Result(checkResult, timelineViolations, agent == null ? List.of() : agent.violations(), faults);
         }
     }
 

@@ -63,6 +63,7 @@ final class SeveralServersFaultTest {
                 .as(result.checkResult().report())
                 .isEmpty();
         assertThat(result.timelineViolations()).isEmpty();
+        assertThat(result.agentViolations()).isEmpty();
         assertThat(result.checkResult().undecided())
                 .isLessThanOrEqualTo(result.checkResult().parts() / 20);
     }

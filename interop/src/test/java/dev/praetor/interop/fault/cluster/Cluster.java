@@ -35,6 +35,9 @@ public final class Cluster implements Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
+    /** The last byte of the client agent's address. Servers count up from 1. */
+    private static final int CLIENT_HOST = 254;
+
     private final Layout layout;
     private final Path directory;
     private final @Nullable Network network;
@@ -124,13 +127,7 @@ public final class Cluster implements Closeable {
     private ServerProcess add(List<String> flags) throws IOException {
         int number = ++created;
         Path serverDirectory = Files.createDirectories(directory.resolve("s" + number));
-        Host host;
-        if (network == null) {
-            host = new LoopbackHost(
-                    loopback(number), loopbackPorts(), Files.createDirectories(serverDirectory.resolve("data")));
-        } else {
-            host = network.addHost(Network.address(site, number), serverDirectory, layout.diskMegabytes());
-        }
+        Host host = addHost(number, serverDirectory);
         DiskAndClock faults =
                 library == null ? null : new DiskAndClock(library, serverDirectory, host.data(), host.externalData());
         ServerProcess server = new ServerProcess(
@@ -139,6 +136,23 @@ public final class Cluster implements Closeable {
         more.add(server);
         servers = List.copyOf(more);
         return server;
+    }
+
+    private Host addHost(int number, Path own) throws IOException {
+        return network == null
+                ? new LoopbackHost(loopback(number), loopbackPorts(), Files.createDirectories(own.resolve("data")))
+                : network.addHost(Network.address(site, number), own, layout.diskMegabytes());
+    }
+
+    /** Starts the only client agent, with additional settings in HCL. No fault hits it, and the caller closes it. */
+    public ServerProcess startClientAgent(String settings) throws IOException {
+        Path own = Files.createDirectories(directory.resolve("client"));
+        List<String> flags = new ArrayList<>(List.of("-hcl=server = false", "-hcl=" + settings));
+        joinAddresses(layout.servers()).forEach(address -> flags.add("-retry-join=" + address));
+        ServerProcess agent = new ServerProcess(
+                "client", own, addHost(CLIENT_HOST, own), null, flags, layout.raftMultiplier(), Map.of());
+        agent.start();
+        return agent;
     }
 
     /** Starts a new server that joins the cluster, without waiting for it. */
