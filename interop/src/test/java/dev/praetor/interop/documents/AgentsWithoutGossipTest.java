@@ -16,8 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class AgentsWithoutGossipTest {
 
     @Test
-    void agentsWorkBehindNatAndFailOnlyWhenTheyGoSilent(@TempDir Path directory) throws IOException, InterruptedException {
-        Path resources = Path.of(requireNonNull(AgentsWithoutGossipTest.class.getResource("/without-gossip")).getPath());
+    void agentsWorkBehindNatAndFailOnlyWhenTheyGoSilent(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        Path resources = Path.of(requireNonNull(AgentsWithoutGossipTest.class.getResource("/without-gossip"))
+                .getPath());
         List.of("dig", "haproxy", "nft", "openssl").forEach(ExternalProgram::require);
         PageRun.installEnvoy(directory);
         Files.copy(resources.resolve("heartbeat.py"), directory.resolve("heartbeat.py"));

@@ -1,12 +1,12 @@
 package dev.praetor.interop.fault;
 
-import dev.praetor.interop.fault.workload.AgentWithoutGossip;
 import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.nemesis.FaultContext;
 import dev.praetor.interop.fault.nemesis.Nemeses;
 import dev.praetor.interop.fault.nemesis.Nemesis;
+import dev.praetor.interop.fault.workload.AgentWithoutGossip;
 import dev.praetor.interop.fault.workload.CheckResult;
 import dev.praetor.interop.fault.workload.Tally;
 import dev.praetor.interop.fault.workload.TimelineWorkload;
@@ -34,7 +34,8 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
     /** The result of a run. */
-    record Result(CheckResult checkResult, List<String> timelineViolations, List<String> agentViolations, Tally faults) {}
+    record Result(
+            CheckResult checkResult, List<String> timelineViolations, List<String> agentViolations, Tally faults) {}
 
     /** Runs the test and prints a report. */
     Result run(Path directory) throws IOException {

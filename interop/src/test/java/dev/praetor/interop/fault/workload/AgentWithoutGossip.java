@@ -37,7 +37,9 @@ public final class AgentWithoutGossip implements AutoCloseable {
             return await("the check of the agent without gossip")
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .until(
-                            () -> connection.get("/v1/health/node/" + process.name() + "?consistent").body(),
+                            () -> connection
+                                    .get("/v1/health/node/" + process.name() + "?consistent")
+                                    .body(),
                             body -> body.contains(containing));
         }
     }
