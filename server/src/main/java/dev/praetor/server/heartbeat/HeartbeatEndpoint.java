@@ -1,5 +1,9 @@
 package dev.praetor.server.heartbeat;
 
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
@@ -25,6 +29,7 @@ record HeartbeatEndpoint(TokenResolver tokens, AgentRules rules, HeartbeatReport
     /** @param caller has no token's permissions, because the token is resolved only if it is needed */
     @Override
     public Reply<RpcResponse<HeartbeatResponse>> call(HeartbeatRequest request, Permissions caller) {
+        rules.validate(request);
         return authorize(request, caller).then(_ -> receive(request)).map(Responses::unshared);
     }
 
@@ -36,20 +41,29 @@ record HeartbeatEndpoint(TokenResolver tokens, AgentRules rules, HeartbeatReport
                     "Permission denied: the certificate of node " + GoQuote.quote(certified)
                             + " cannot send another node's heartbeats");
         }
-        // A revoked certificate's connection is closed. A node that this server does not know yet needs its token.
-        if (!certified.isEmpty() && JoinTables.node(rules.consensus().snapshot(), certified) != null) {
+        AgentDetails agent = request.agent();
+        if (!certified.isEmpty() && isCertificateEnough(agent)) {
             return Reply.of(caller);
         }
         String token = request.writeRequest().token();
         Reply<Permissions> pending = tokens.resolveAsync(token);
         return (pending == null ? Reply.of(tokens.of(token)) : pending).map(permissions -> {
-            permissions.require(Resource.NODE, Access.WRITE, request.agent().name());
+            new StoredPermissions(permissions, rules.consensus().snapshot()).requireNodeWrite(agent.name(), agent.id());
             return permissions;
         });
     }
 
+    /**
+     * A revoked certificate's connection is closed, but a node that this server does not know yet needs its token. So does
+     * one with another node's ID, because registering it would remove that node.
+     */
+    private boolean isCertificateEnough(AgentDetails agent) {
+        StateSnapshot state = rules.consensus().snapshot();
+        Node holder = CatalogReads.nodeById(state, agent.id());
+        return JoinTables.node(state, agent.name()) != null && (holder == null || Names.same(holder.node(), agent.name()));
+    }
+
     private Reply<HeartbeatResponse> receive(HeartbeatRequest request) {
-        rules.validate(request);
         AgentDetails agent = request.agent();
         boolean isMember = HeartbeatAgent.statusOf(agent, rules.members().row(agent.name())) == HeartbeatAgent.ALIVE;
         String objection = isMember ? null : rules.objection(agent);
