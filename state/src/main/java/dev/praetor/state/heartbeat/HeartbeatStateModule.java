@@ -2,6 +2,7 @@ package dev.praetor.state.heartbeat;
 
 import static dev.praetor.base.Lists.orEmpty;
 
+import dev.praetor.base.go.GoAddress;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatAgentCodec;
@@ -34,7 +35,7 @@ public final class HeartbeatStateModule {
             agent -> key(agent.name()),
             HeartbeatAgent::modifyIndex);
 
-    /** Writes or deletes each row, unless it has changed since the leader read it. Returns {@code true}. */
+    /** Writes or deletes each row, unless it has changed since the leader read it or has no IP address. Returns {@code true}. */
     public static final CommandType UPDATE = CommandType.of(
             "UPDATE_HEARTBEAT_AGENTS",
             108,
@@ -77,7 +78,7 @@ public final class HeartbeatStateModule {
 
     private static Object update(HeartbeatAgentsUpdate update, Transaction transaction) {
         for (HeartbeatAgent agent : orEmpty(update.agents())) {
-            if (HeartbeatAgent.indexOf(find(transaction.table(AGENTS), agent.name())) != agent.modifyIndex()) {
+            if (HeartbeatAgent.indexOf(find(transaction.table(AGENTS), agent.name())) != agent.modifyIndex() || GoAddress.parse(agent.details().address()) == null) {
                 continue;
             }
             if (agent.status() == HeartbeatAgent.NONE) {
