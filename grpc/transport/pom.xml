@@ -58,6 +58,7 @@
             <configuration>
               <includes>
                 <include>dev/praetor/grpc/support/Grpc*</include>
+                <include>dev/praetor/grpc/support/RawClient*</include>
               </includes>
             </configuration>
           </execution>

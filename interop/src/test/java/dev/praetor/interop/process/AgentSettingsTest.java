@@ -89,7 +89,7 @@ class AgentSettingsTest {
         String fields = "\"Port\":8080,\"Ports\":" + PORTS;
         awaitBody(client, "/v1/agent/service/api", fields);
         awaitBody(client, "/v1/catalog/service/api", "\"ServicePort\":8080,\"ServicePorts\":" + PORTS);
-        HttpResponse<String> streamed = client.get("/v1/health/service/api?index=1&wait=5s");
+        HttpResponse<String> streamed = client.get("/v1/health/service/api?index=1&wait=25s");
         assertThat(streamed.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
         assertThat(compact(streamed)).contains(fields);
         assertThat(client.get("/v1/health/service/consul?index=1&wait=5s").body())

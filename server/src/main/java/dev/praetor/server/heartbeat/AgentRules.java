@@ -78,7 +78,8 @@ record AgentRules(String datacenter, Consensus consensus, AllMembers members, Bo
         }
         if (consensus.members().stream().anyMatch(peer -> peer.id().equalsIgnoreCase(agent.id()))) {
             // The agent's leave would remove that peer.
-            return "The node ID " + GoQuote.quote(agent.id()) + " belongs to a server; delete the node-id file in this agent's data directory";
+            return "The node ID " + GoQuote.quote(agent.id())
+                    + " belongs to a server; delete the node-id file in this agent's data directory";
         }
         return MemberIdentity.idConflict(consensus.snapshot(), members, agent.name(), agent.id());
     }

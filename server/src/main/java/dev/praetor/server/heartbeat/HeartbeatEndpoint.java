@@ -1,13 +1,8 @@
 package dev.praetor.server.heartbeat;
 
-import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.model.catalog.Node;
-import dev.praetor.state.StateSnapshot;
-import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.catalog.Node;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
@@ -19,6 +14,9 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.endpoint.StoredPermissions;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.table.Names;
 
@@ -60,7 +58,8 @@ record HeartbeatEndpoint(TokenResolver tokens, AgentRules rules, HeartbeatReport
     private boolean isCertificateEnough(AgentDetails agent) {
         StateSnapshot state = rules.consensus().snapshot();
         Node holder = CatalogReads.nodeById(state, agent.id());
-        return JoinTables.node(state, agent.name()) != null && (holder == null || Names.same(holder.node(), agent.name()));
+        return JoinTables.node(state, agent.name()) != null
+                && (holder == null || Names.same(holder.node(), agent.name()));
     }
 
     private Reply<HeartbeatResponse> receive(HeartbeatRequest request) {

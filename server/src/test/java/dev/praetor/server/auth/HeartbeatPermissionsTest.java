@@ -2,12 +2,12 @@ package dev.praetor.server.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.state.catalog.CatalogReads;
-import dev.praetor.server.TestServer;
-import java.time.Duration;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
-import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.protocol.CatalogMethods;
+import dev.praetor.protocol.HeartbeatMethods;
+import dev.praetor.server.TestServer;
+import dev.praetor.state.catalog.CatalogReads;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,9 @@ class HeartbeatPermissionsTest {
     }
 
     private TestServer.Call<HeartbeatResponse> heartbeat(String rules, String name, String id) {
-        TestServer.Call<HeartbeatResponse> call = acls.start(HeartbeatMethods.HEARTBEAT, acls.secret(rules),
+        TestServer.Call<HeartbeatResponse> call = acls.start(
+                HeartbeatMethods.HEARTBEAT,
+                acls.secret(rules),
                 "'Datacenter': 'dc1', 'Agent': {'Name': '" + name + "', 'ID': '" + id + "', 'Address': '10.0.0.2'}");
         acls.server.advance(Duration.ofSeconds(2));
         return call;
@@ -38,7 +40,8 @@ class HeartbeatPermissionsTest {
 
     @Test
     void anotherNodesIdNeedsPermissionOnThatNode() {
-        assertThat(heartbeat("node 'web' { policy = 'write' }", "web", DB_ID).error()).contains("Permission denied");
+        assertThat(heartbeat("node 'web' { policy = 'write' }", "web", DB_ID).error())
+                .contains("Permission denied");
         assertThat(CatalogReads.nodeById(acls.state(), DB_ID).node()).isEqualTo("db");
 
         heartbeat("node 'web' { policy = 'write' } node 'db' { policy = 'write' }", "web", DB_ID);
@@ -47,7 +50,8 @@ class HeartbeatPermissionsTest {
 
     @Test
     void anotherSpellingNeedsPermissionOnTheStoredName() {
-        assertThat(heartbeat("node 'DB' { policy = 'write' }", "DB", OTHER_ID).error()).contains("Permission denied");
+        assertThat(heartbeat("node 'DB' { policy = 'write' }", "DB", OTHER_ID).error())
+                .contains("Permission denied");
         assertThat(CatalogReads.node(acls.state(), "db").id()).isEqualTo(DB_ID);
     }
 }

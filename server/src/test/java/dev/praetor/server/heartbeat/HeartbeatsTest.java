@@ -275,7 +275,8 @@ class HeartbeatsTest {
         Agent server = fleet.join("server-2");
         Agent member = fleet.join("db");
         Agent clone = fleet.join(Fleet.details("copy", 1), "", Fleet.SERVERS);
-        Agent serverClone = fleet.join(new AgentDetails("twin", TestServer.ID, "10.0.0.7", "", "", "", Duration.ZERO), "", Fleet.SERVERS);
+        Agent serverClone = fleet.join(
+                new AgentDetails("twin", TestServer.ID, "10.0.0.7", "", "", "", Duration.ZERO), "", Fleet.SERVERS);
         fleet.advance(2);
         assertThat(serverClone.error).contains("belongs to a server");
         assertThat(server.error).contains("Names must be unique");

@@ -78,7 +78,8 @@ public final class HeartbeatStateModule {
 
     private static Object update(HeartbeatAgentsUpdate update, Transaction transaction) {
         for (HeartbeatAgent agent : orEmpty(update.agents())) {
-            if (HeartbeatAgent.indexOf(find(transaction.table(AGENTS), agent.name())) != agent.modifyIndex() || GoAddress.parse(agent.details().address()) == null) {
+            if (HeartbeatAgent.indexOf(find(transaction.table(AGENTS), agent.name())) != agent.modifyIndex()
+                    || GoAddress.parse(agent.details().address()) == null) {
                 continue;
             }
             if (agent.status() == HeartbeatAgent.NONE) {

@@ -63,6 +63,7 @@ class NonPositiveDurationsTest {
                         "agentless.default_lease",
                         "cleanup.failed_node_after",
                         "enrollment.cert_ttl",
+                        "heartbeat_timeout",
                         "history.max_age",
                         "performance.grpc_keepalive_interval",
                         "performance.grpc_keepalive_timeout",

@@ -39,7 +39,7 @@ class ScopesTest {
             case BOOL -> String.valueOf(key.defaultValue().equals(false));
             case INT -> "7";
             case FLOAT -> "1";
-            case DURATION -> "\"420m\"";
+            case DURATION -> key.equals(ServerKeys.HEARTBEAT_TIMEOUT) ? "\"7m\"" : "\"420m\"";
             case STRING -> key.name().endsWith("v6") ? "\"fd00:9::/64\"" : "\"10.9.0.0/16\"";
             case STRINGS -> "[\"10.9.0.0/16\"]";
             case ANY -> SCHEDULE;
