@@ -77,7 +77,7 @@ record Options(
                          production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
           -endurance=N   duration of production-endurance, in seconds (default 600)
           -scale=F       factor for the amount of data in agentless and the production scenarios (default 1)
-          -rate=N        requests per second in the production scenarios (default 600; production-clients: 400)
+          -rate=N        requests per second in the production scenarios (default 600; production-clients: 200)
           -runs=N        run the production scenarios N times on each subject, and report medians (default 1)
           -agents=N      number of simulated agents without gossip in fleet (default 15000)
           -limit=N       seconds after which fleet gives up and prints the results so far (default 600)

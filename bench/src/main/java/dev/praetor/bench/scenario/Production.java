@@ -43,7 +43,7 @@ public enum Production {
     private static final int SERVERS = 3;
     private static final int CLIENT_AGENTS = 3;
     private static final int DEFAULT_RATE = 600;
-    private static final int DEFAULT_CLIENTS_RATE = 400;
+    private static final int DEFAULT_CLIENTS_RATE = 200;
     private static final int WRITE_PERCENT = 25;
     private static final int DISCOVERY_PERCENT = 30;
     private static final int MAX_IN_FLIGHT = 256;
