@@ -51,7 +51,8 @@ import org.slf4j.LoggerFactory;
  * <p>Runs at the start of a term, on every event and periodically,
  * and writes only differences. Updates for one member never overlap, so its latest event wins.
  *
- * <p>State is owned by the leader's executor.
+ * <p>State is owned by the leader's executor. The class is long because every step of a member's update must see the
+ * same term and pause state, and may ask for another round.
  */
 public final class MemberReconciler implements LeaderTask, PoolListener {
 
