@@ -30,6 +30,7 @@ final class ReadableState {
     private static final Pattern NOT_READ = anyOf(
             // These are not in the servers' state, or Consul lacks them.
             "/v1/(agent|event|praetor)/.*|/v1/operator/keyring|/v1/acl/templated-polic.*|.*/metrics-proxy/.*",
+            "/v1/operator/feature.*|/v1/imported-services",
             // These describe the Raft cluster that is in charge.
             "/v1/(status/.*|snapshot|operator/raft/configuration|operator/autopilot/(health|state))",
             // A Consul follower drops the token when it forwards this request. The config entry has the same data.
