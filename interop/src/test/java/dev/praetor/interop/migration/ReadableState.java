@@ -49,6 +49,8 @@ final class ReadableState {
             ".*(peer=other|/ui/nodes) \\[db-node.*ModifyIndex",
             // These describe the response: the server that sent it, and its query index.
             ".*\\.ResolvedByAgent|/v1/internal/federation-state/dc1 \\.Index",
+            // This view adds a version to a node that has no agent. The catalog's routes show the stored metadata.
+            "/v1/internal/ui/nodes \\[native]\\.Meta\\.consul-version",
             // Snapshots omit the services of gateways, so both products derive them again.
             "/v1/catalog/gateway-services/.*(CreateIndex|ModifyIndex|ServiceKind)",
             // Consul removes duplicates by ID, which only legacy intentions have, and so lists just the first.
@@ -68,7 +70,16 @@ final class ReadableState {
 
     /** The fields that identify an element of a list. */
     private static final List<String> IDENTITY = List.of(
-            "/Key", "/AccessorID", "/Node", "/Node/Node", "/Name", "/ID", "/ServiceID", "/Service/ID", "/CheckID");
+            "/Key",
+            "/AccessorID",
+            "/Node",
+            "/Node/Node",
+            "/Name",
+            "/ID",
+            "/ServiceID",
+            "/Service/ID",
+            "/CheckID",
+            "/PeerName");
 
     private final Machine agent;
     private final List<String> paths = new ArrayList<>();
