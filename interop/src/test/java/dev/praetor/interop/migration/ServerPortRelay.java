@@ -6,7 +6,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * Stands in front of a Consul server's RPC and Raft port, so that a test can act before a message arrives. Thread-safe.
+ * Proxies a Consul server's RPC and Raft port, so that a test can act before a message arrives. Thread-safe.
  * A connection ends when either side closes it.
  */
 final class ServerPortRelay implements AutoCloseable {

@@ -33,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands in for the LAN pool on a client agent with {@code gossip_lan.enabled = false}. Its members are this agent and the
+ * Replaces the LAN pool on a client agent with {@code gossip_lan.enabled = false}. Its members are this agent and the
  * servers, so its size does not depend on the fleet's. Joining and leaving become heartbeats, and operations that need
  * gossip fail. Thread-safe.
  */
