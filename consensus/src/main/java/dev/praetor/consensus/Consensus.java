@@ -75,6 +75,17 @@ public interface Consensus extends AutoCloseable {
         return null;
     }
 
+    /** Returns the condition of this member's files. Does no I/O and takes no Raft lock. */
+    default StorageStatus storage() {
+        return StorageStatus.HEALTHY;
+    }
+
+    /**
+     * Gives up this member's data, which differs from that of an agreeing majority. The member leaves Raft at once, and
+     * its server restarts to copy the leader's data. Has no effect on in-memory implementations.
+     */
+    default void repair(String reason) {}
+
     /** Returns the voters and non-voters of the latest configuration in the log. */
     List<Member> members();
 

@@ -64,6 +64,16 @@ public abstract class ForwardingConsensus implements Consensus {
     }
 
     @Override
+    public StorageStatus storage() {
+        return raft.storage();
+    }
+
+    @Override
+    public void repair(String reason) {
+        raft.repair(reason);
+    }
+
+    @Override
     public List<Member> members() {
         return raft.members();
     }
