@@ -36,6 +36,12 @@ public interface CommitListener {
      */
     default void discarded() {}
 
+    /**
+     * Called when a repair gives up a log that may differ from the leader's, before anything is applied. Drop the files
+     * that were derived from it. Runs on the repair's thread and may block.
+     */
+    default void abandoned() {}
+
     /** Called instead of {@link #replaced} when a command, the last step of a user restore, replaced the state. */
     default void restored(StateSnapshot snapshot, Command command) {
         replaced(snapshot);

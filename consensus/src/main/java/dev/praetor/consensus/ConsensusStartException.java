@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Thrown when a member cannot start. The message names the file or directory and the problem. No data was changed or
  * dropped.
  */
-public final class ConsensusStartException extends RuntimeException {
+public class ConsensusStartException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 

@@ -17,4 +17,12 @@ public interface FatalErrorHandler {
 
     /** Reports a fatal error. The message names the cause and the file or directory. */
     void fatal(String message, @Nullable Throwable cause);
+
+    /**
+     * Reports a problem that the next start repairs. A server restarts without exiting, so that it needs no service
+     * manager.
+     */
+    default void restart(String reason) {
+        fatal(reason, null);
+    }
 }

@@ -42,6 +42,11 @@ public final class GuardedListener implements CommitListener {
     }
 
     @Override
+    public void abandoned() {
+        Tasks.run(TASK, listener::abandoned);
+    }
+
+    @Override
     public void discarded() {
         Tasks.run(TASK, listener::discarded);
     }

@@ -13,6 +13,8 @@ public interface QuorumRecovery {
     /** Returns this member's cluster ID, log position and configuration. */
     RaftPosition position();
 
+    Forks forks();
+
     /**
      * Returns the state after every entry in the local log, committed or not. A member that restarts without a leader
      * applies nothing beyond its last snapshot, so its published state can be much older. Blocks.

@@ -3,7 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import dev.praetor.base.memory.HeapShare;
-import dev.praetor.consensus.Member;
+import dev.praetor.consensus.jraft.repair.RaftFiles;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import dev.praetor.consensus.jraft.rpc.TransportOptions;
@@ -32,10 +32,6 @@ final class EngineOptions {
     /** By default, each JRaft thread keeps up to 256 request buffers of up to 4 MiB. Call before JRaft is first used. */
     static void disableBufferPool() {
         System.setProperty("jraft.max_collector_size_per_thread", "0");
-    }
-
-    static RaftOptions raft() {
-        return configure(new RaftOptions());
     }
 
     private static RaftOptions configure(RaftOptions raft) {
@@ -70,11 +66,9 @@ final class EngineOptions {
         // Snapshots run on Praetor's own timers, so that JRaft does not reject a requested snapshot as too early.
         options.setSnapshotIntervalSecs(0);
         options.setDisableCli(true);
-        options.setLogUri(settings.directory().resolve("log").toString());
+        options.setLogUri(settings.directory().resolve(RaftFiles.LOG).toString());
         options.setRaftMetaUri(settings.directory().toString());
         options.setSnapshotUri(settings.snapshots().toString());
-        options.setInitialConf(
-                voters(settings.initialMembers().stream().map(Member::id).toList()));
         return options;
     }
 

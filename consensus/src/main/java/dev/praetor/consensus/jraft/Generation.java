@@ -3,7 +3,6 @@ package dev.praetor.consensus.jraft;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
-import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.RecoveryFiles;
 import dev.praetor.model.recovery.RecoveryDecision;
 import java.time.Duration;
@@ -50,15 +49,20 @@ final class Generation {
      * @param snapshotIndex supplies the index of the member's latest Raft snapshot
      * @throws ConsensusStartException if the cluster was recovered without this member
      */
-    Generation(JRaftSettings settings, MetaFile meta, LongSupplier snapshotIndex, FatalErrorHandler fatal) {
+    Generation(
+            JRaftSettings settings,
+            long term,
+            RecoveryFiles.@Nullable Stored stored,
+            LongSupplier snapshotIndex,
+            FatalErrorHandler fatal) {
         this.settings = settings;
         this.snapshotIndex = snapshotIndex;
         this.fatal = fatal;
         files = new RecoveryFiles(settings.directory(), fatal);
-        if (files.isSuperseded() || meta.getTerm() == FENCED_TERM) {
+        if (files.isSuperseded() || term == FENCED_TERM) {
             throw new ConsensusStartException(retirementMessage(), null);
         }
-        recovery = files.load();
+        recovery = stored;
         electionsSuspended = settings.guardedStart();
     }
 
@@ -85,11 +89,13 @@ final class Generation {
         if (retired || resuming || isolated || isLeadingRecovery()) {
             return false;
         }
-        if (kind != RaftMessage.VOTE) {
-            return true;
-        }
+        return kind != RaftMessage.VOTE || (!electionsSuspended && !isAwaitingSnapshot());
+    }
+
+    /** Returns whether this member has survived a recovery, and still has its data from before. */
+    boolean isAwaitingSnapshot() {
         RecoveryDecision decision = decision();
-        return !electionsSuspended && (decision == null || snapshotIndex.getAsLong() > decision.lastIndex());
+        return decision != null && snapshotIndex.getAsLong() <= decision.lastIndex();
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.praetor.consensus.jraft;
 
-import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.LogCache;
@@ -8,11 +7,10 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadIndexService;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ConsensusStartException;
@@ -24,7 +22,11 @@ import dev.praetor.consensus.Proposal;
 import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.consensus.RaftObserver;
 import dev.praetor.consensus.RaftStats;
+import dev.praetor.consensus.StorageStatus;
 import dev.praetor.consensus.Submission;
+import dev.praetor.consensus.jraft.repair.ForkGuard;
+import dev.praetor.consensus.jraft.repair.RaftFiles;
+import dev.praetor.consensus.jraft.repair.Repair;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import dev.praetor.consensus.jraft.rpc.FilteredTransport;
 import dev.praetor.consensus.jraft.rpc.LeaderReachability;
@@ -34,18 +36,16 @@ import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import dev.praetor.consensus.jraft.rpc.RequestDispatcher;
 import dev.praetor.consensus.jraft.rpc.StartupBacklog;
 import dev.praetor.consensus.jraft.rpc.TransportOptions;
+import dev.praetor.consensus.jraft.snapshot.JRaftSnapshots;
 import dev.praetor.consensus.jraft.storage.MeasuredLog;
 import dev.praetor.consensus.jraft.storage.MeasuredVotes;
 import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RocksLog;
-import dev.praetor.model.recovery.ClusterIds;
-import dev.praetor.model.recovery.RecoveryDecision;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,10 +72,7 @@ public final class JRaftConsensus implements Consensus {
     private static final int CAPACITY = 16_384;
     private static final String SHUTDOWN = "raft is already shutdown";
 
-    private final JRaftSettings settings;
-    private final RaftObserver observer;
     private final Membership membership;
-    private final Timers timers;
     private final ExecutorService events;
     private final LeadershipFeed feed;
     private final RaftStateMachine machine;
@@ -83,6 +80,9 @@ public final class JRaftConsensus implements Consensus {
     private final ClusterIdentity cluster;
     private final Generation generation;
     private final JRaftRecovery recovery;
+    private final Repair repair;
+    private final ForkGuard forks;
+    private final SnapshotSchedule snapshots;
     private final LeaderContact contact;
     private final StartupBacklog backlog = new StartupBacklog();
     private final LeadershipTransfer transfer;
@@ -95,12 +95,6 @@ public final class JRaftConsensus implements Consensus {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final Proposer proposer;
     private final StallMonitor stalls;
-
-    @GuardedBy("this")
-    private SnapshotPolicy snapshotPolicy;
-
-    @GuardedBy("this")
-    private Timers.Timeout nextSnapshot;
 
     private volatile List<String> bootstrapVoters;
     private volatile Duration electionTimeout;
@@ -115,39 +109,26 @@ public final class JRaftConsensus implements Consensus {
             Timers timers,
             RaftObserver observer,
             FatalErrorHandler fatal) {
-        this.settings = settings;
-        this.observer = observer;
-        snapshotPolicy = new SnapshotPolicy(settings.snapshotInterval(), settings.snapshotThreshold());
-        this.timers = timers;
+        Startup startup = Startup.run(settings, state, listener, this::snapshotIndex, fatal);
+        RaftFiles files = startup.files();
         String id = settings.self().id();
         events = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("raft-events").factory());
         feed = new LeadershipFeed(events);
         machine = new RaftStateMachine(
-                id,
-                state,
-                listener,
-                new SnapshotFiles(state.schema()),
-                feed,
-                observer,
-                fatal,
-                () -> events.execute(this::snapshotAfterRestore));
+                id, state, listener, files, feed, observer, fatal, () -> events.execute(this::snapshotAfterRestore));
         self = Peers.peer(id);
         Path directory = settings.directory();
-        createDirectory(directory);
-        MetaFile meta = new MetaFile(directory, fatal);
-        generation = new Generation(settings, meta, machine::snapshotIndex, fatal);
-        RaftTransport transport = new FilteredTransport(network, kind -> generation.allows(kind, System.nanoTime()));
-        log = openLog(settings, state, listener, meta, fatal);
-        bootstrapVoters = Identities.isNew(settings, log)
+        MetaFile meta = files.meta;
+        log = files.log;
+        cluster = files.cluster;
+        generation = startup.generation();
+        repair = new Repair(files, network, timers, listener, fatal);
+        RaftTransport transport = new FilteredTransport(
+                network, kind -> generation.allows(kind, System.nanoTime()) && repair.allows(kind));
+        bootstrapVoters = files.isNew()
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();
-        cluster = openIdentity(fatal);
-        RecoveryDecision decision = generation.decision();
-        if (decision != null && ClusterIds.supersedes(decision.cluster(), cluster.name())) {
-            // The process stopped between writing the decision and the cluster ID.
-            cluster.advance(decision.cluster());
-        }
         MeasuredLog measured = new MeasuredLog(log, () -> feed.latest().leading(), observer);
         electionTimeout = settings.electionTimeout();
         stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout, generation::tick);
@@ -156,13 +137,19 @@ public final class JRaftConsensus implements Consensus {
         TransportOptions options = EngineOptions.of(
                 settings,
                 transport,
-                new Storages(measured, new MeasuredVotes(meta, self, observer)),
+                new Storages(
+                        measured,
+                        new MeasuredVotes(meta, self, observer),
+                        new JRaftSnapshots(files.snapshots, self.getEndpoint(), this::replaceDamagedSnapshot)),
                 machine,
                 backoff,
                 stalls::allowanceMillis);
+        options.setInitialConf(EngineOptions.voters(repair.isIntact() ? bootstrapVoters : files.formerVoters()));
         NodeManager.getInstance().addAddress(self.getEndpoint());
         node = new NodeImpl(ReplicatorWakeUps.group(), self);
         log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);
+        snapshots = new SnapshotSchedule(settings, node, machine, files.snapshots, timers, observer);
+        forks = new ForkGuard(node, self, files, repair, feed::latest, generation::isAwaitingSnapshot);
         membership = new Membership(node, settings.self(), addresses);
         transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);
         catchUp = new CatchUp(node, timers, settings.electionTimeout());
@@ -170,7 +157,11 @@ public final class JRaftConsensus implements Consensus {
         LeadershipCheck check = new LeadershipCheck(node, self, transport, extendedTimeout);
         reads = new ConfirmedReads(feed, meta, membership, check, observer);
         LeaderReachability reachability = new LeaderReachability(
-                new RequestDispatcher(meta::getTerm, backlog), node, self, transport, extendedTimeout);
+                new RequestDispatcher(meta::getTerm, backlog, repair.andThen(forks)),
+                node,
+                self,
+                transport,
+                extendedTimeout);
         handover = new LeaderHandover(feed, reachability, transfer, timers, extendedTimeout);
         FastFailover failover = new FastFailover(
                 node, self, meta, membership, transport, reachability, timers, id, () -> electionTimeout);
@@ -190,13 +181,14 @@ public final class JRaftConsensus implements Consensus {
         }
         ReadIndexService.stop(node);
         try {
-            Identities.verify(settings, log, cluster, members(), fatal);
+            Identities.verify(settings, files, members(), fatal);
         } catch (ConsensusStartException rejected) {
             close();
             throw rejected;
         }
         PrivateFiles.restrictTree(directory);
-        nextSnapshot = scheduleSnapshot();
+        snapshots.start();
+        repair.start(this::hasCaughtUp);
         recovery = new JRaftRecovery(
                 this,
                 settings,
@@ -205,7 +197,8 @@ public final class JRaftConsensus implements Consensus {
                 generation,
                 cluster,
                 transport,
-                new LoggedState(log, directory, state.schema(), machine));
+                new LoggedState(log, directory, state.schema(), machine),
+                forks);
         recovery.start();
         stalls.start();
         handover.start();
@@ -229,89 +222,36 @@ public final class JRaftConsensus implements Consensus {
         return new JRaftConsensus(settings, state, listener, transport, addresses, timers, observer, fatal);
     }
 
-    private static void createDirectory(Path directory) {
-        try {
-            PrivateFiles.createDirectory(directory);
-        } catch (IOException cause) {
-            throw new ConsensusStartException(
-                    "cannot create the directory " + directory + ": " + cause.getMessage(), cause);
-        }
+    private long snapshotIndex() {
+        return machine.snapshotIndex();
     }
-
-    private RocksLog openLog(
-            JRaftSettings raftSettings,
-            StateMachine state,
-            CommitListener listener,
-            MetaFile meta,
-            FatalErrorHandler fatal) {
-        RocksLog opened = new RocksLog(raftSettings.directory().resolve("log"), fatal);
-        try {
-            ConsulData.check(raftSettings, Identities.isNew(raftSettings, opened));
-            if (Recovery.run(raftSettings, opened, state, listener) || Identities.isNew(raftSettings, opened)) {
-                generation.forget();
-            }
-            LostTerm.restore(raftSettings, opened, meta);
-        } catch (ConsensusStartException rejected) {
-            opened.shutdown();
-            events.shutdown();
-            throw rejected;
-        }
-        return opened;
-    }
-
-    private ClusterIdentity openIdentity(FatalErrorHandler fatal) {
-        try {
-            return Identities.open(settings, log, fatal);
-        } catch (ConsensusStartException rejected) {
-            log.shutdown();
-            events.shutdown();
-            throw rejected;
-        }
-    }
-
-    private record SnapshotPolicy(Duration interval, long threshold) {}
 
     @Override
-    public synchronized void configureSnapshots(Duration interval, long threshold) {
-        boolean intervalChanged = !interval.equals(snapshotPolicy.interval());
-        snapshotPolicy = new SnapshotPolicy(interval, threshold);
-        if (intervalChanged && !closed) {
-            nextSnapshot.cancel();
-            nextSnapshot = scheduleSnapshot();
-        }
-    }
-
-    @GuardedBy("this")
-    private Timers.Timeout scheduleSnapshot() {
-        return timers.schedule(snapshotPolicy.interval(), this::snapshotIfDue);
-    }
-
-    private synchronized void snapshotIfDue() {
-        if (closed) {
-            return;
-        }
-        // RocksDB keeps creating files with its own permissions.
-        Thread.startVirtualThread(() -> PrivateFiles.restrictTree(settings.directory()));
-        if (machine.isRestoreInLog()
-                || machine.appliedIndex() - machine.snapshotIndex() >= snapshotPolicy.threshold()) {
-            Tasks.run("raft_snapshot", this::createSnapshot);
-        }
-        nextSnapshot = scheduleSnapshot();
+    public void configureSnapshots(Duration interval, long threshold) {
+        snapshots.configure(interval, threshold);
     }
 
     /** Takes a snapshot after a restore, so that a restart does not replay the restore from the log. */
-    private synchronized void snapshotAfterRestore() {
+    private void snapshotAfterRestore() {
         if (!closed && !generation.isLeadingRecovery()) {
-            createSnapshot();
+            snapshots.takeOrWarn();
         }
     }
 
-    private void createSnapshot() {
-        snapshot(status -> {
-            if (!status.isOk()) {
-                LOG.warn("failed to take a Raft snapshot: {}", status.getErrorMsg());
-            }
-        });
+    /** JRaft takes no second snapshot at one index, so an idle leader needs a new entry first. */
+    private void replaceDamagedSnapshot() {
+        proposer.append(CommandCodec.noOp());
+        snapshots.hurry();
+    }
+
+    @Override
+    public StorageStatus storage() {
+        return repair.status();
+    }
+
+    @Override
+    public void repair(String reason) {
+        repair.request(reason, "");
     }
 
     @Override
@@ -324,7 +264,7 @@ public final class JRaftConsensus implements Consensus {
 
     /** Returns whether this member has neither a log nor a configuration. */
     private boolean isNew() {
-        return logPositions().last() == 0 && members().isEmpty();
+        return repair.isIntact() && logPositions().last() == 0 && members().isEmpty();
     }
 
     private synchronized boolean applyBootstrap(List<String> voters) {
@@ -378,7 +318,7 @@ public final class JRaftConsensus implements Consensus {
         if (!generation.writes().isOpen()) {
             return generation.writes().defer(() -> apply(command, expectedTerm));
         }
-        if (generation.isLeadingRecovery() && !recovery.skipLostIndexes()) {
+        if (isDeposed() || (generation.isLeadingRecovery() && !recovery.skipLostIndexes())) {
             return Reply.of(new Submission.NotAccepted(Statuses.NOT_LEADER));
         }
         if (inFlight.incrementAndGet() > CAPACITY) {
@@ -393,13 +333,18 @@ public final class JRaftConsensus implements Consensus {
 
     @Override
     public Reply<Void> readIndex() {
-        return closed ? Statuses.notLeader() : reads.confirm();
+        return closed || isDeposed() ? Statuses.notLeader() : reads.confirm();
+    }
+
+    /** Returns whether this member must not act as the leader, even if its own log says that it is. */
+    private boolean isDeposed() {
+        return !repair.isIntact() || forks.isOutvoted();
     }
 
     @Override
     public boolean mustConfirm(QueryOptions options) {
         return options.requireConsistent()
-                || (stalls.isExtending()
+                || ((stalls.isExtending() || isDeposed())
                         && !options.allowStale()
                         && feed.latest().leading());
     }
@@ -454,7 +399,7 @@ public final class JRaftConsensus implements Consensus {
     }
 
     private Reply<Void> asLeader(Supplier<Reply<Void>> action) {
-        return closed || !feed.latest().leading() ? Statuses.notLeader() : action.get();
+        return closed || isDeposed() || !feed.latest().leading() ? Statuses.notLeader() : action.get();
     }
 
     @Override
@@ -465,22 +410,8 @@ public final class JRaftConsensus implements Consensus {
     @Override
     public Reply<Void> takeSnapshot() {
         PendingReply<Void> reply = new PendingReply<>();
-        snapshot(status -> Statuses.finish(status, reply));
+        snapshots.take(status -> Statuses.finish(status, reply));
         return reply;
-    }
-
-    private void snapshot(Closure done) {
-        if (machine.appliedIndex() == machine.snapshotIndex()) {
-            done.run(Status.OK());
-            return;
-        }
-        long begin = System.nanoTime();
-        node.snapshot(status -> {
-            if (status.isOk()) {
-                observer.snapshotTaken(System.nanoTime() - begin);
-            }
-            done.run(status);
-        });
     }
 
     @Override
@@ -544,6 +475,8 @@ public final class JRaftConsensus implements Consensus {
             return;
         }
         closed = true;
+        repair.close();
+        snapshots.stop();
         stalls.stop();
         handover.stop();
         proposer.close();

@@ -8,6 +8,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Forks;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.QuorumRecovery;
@@ -41,6 +42,7 @@ final class JRaftRecovery implements QuorumRecovery {
     private final ClusterIdentity cluster;
     private final RaftTransport transport;
     private final LoggedState logged;
+    private final Forks forks;
 
     /** The term in which this process last proposed to skip the lost indexes. */
     @GuardedBy("this")
@@ -54,7 +56,8 @@ final class JRaftRecovery implements QuorumRecovery {
             Generation generation,
             ClusterIdentity cluster,
             RaftTransport transport,
-            LoggedState logged) {
+            LoggedState logged,
+            Forks forks) {
         this.consensus = consensus;
         this.settings = settings;
         this.node = node;
@@ -63,6 +66,7 @@ final class JRaftRecovery implements QuorumRecovery {
         this.cluster = cluster;
         this.transport = transport;
         this.logged = logged;
+        this.forks = forks;
     }
 
     /** Call once Raft has started. Resumes a recovery that a restart interrupted. */
@@ -116,7 +120,15 @@ final class JRaftRecovery implements QuorumRecovery {
     }
 
     @Override
+    public Forks forks() {
+        return forks;
+    }
+
+    @Override
     public StateSnapshot loggedState(Set<CommandType> skipped) throws IOException {
+        if (!consensus.storage().isIntact()) {
+            throw new IOException("this server's Raft data is damaged; send the request to a healthy server");
+        }
         return logged.get(skipped);
     }
 
@@ -129,6 +141,10 @@ final class JRaftRecovery implements QuorumRecovery {
         if (node.getLastLogIndex() > decision.lastIndex()) {
             throw new IllegalStateException("this server's Raft log has grown beyond index " + decision.lastIndex()
                     + " since the recovery was planned");
+        }
+        if (decision.leader().equals(settings.self().id())
+                && !consensus.storage().isIntact()) {
+            throw new IllegalStateException("this server's Raft data is damaged, so it cannot lead a recovery");
         }
         generation.begin(decision);
         cluster.advance(decision.cluster());

@@ -1,6 +1,7 @@
 package dev.praetor.consensus.jraft;
 
 import dev.praetor.consensus.Member;
+import dev.praetor.consensus.jraft.repair.RaftFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +52,7 @@ public record JRaftSettings(
 
     /** Returns the directory of the Raft snapshots. */
     Path snapshots() {
-        return directory.resolve("snapshots");
+        return directory.resolve(RaftFiles.SNAPSHOTS);
     }
 
     /**

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
@@ -20,7 +21,9 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.LeadershipFeed;
 import dev.praetor.consensus.RaftObserver;
 import dev.praetor.consensus.Submission;
+import dev.praetor.consensus.jraft.repair.RaftFiles;
 import dev.praetor.consensus.jraft.rpc.Peers;
+import dev.praetor.consensus.jraft.storage.Position;
 import dev.praetor.state.Applied;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
@@ -45,7 +48,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     private final String memberId;
     private final StateMachine machine;
     private final GuardedListener listener;
-    private final SnapshotFiles files;
+    private final RaftFiles files;
     private final ChunkAssembler chunks = new ChunkAssembler();
     private final LeadershipFeed feed;
     private final RaftObserver observer;
@@ -75,7 +78,7 @@ final class RaftStateMachine extends StateMachineAdapter {
             String memberId,
             StateMachine machine,
             CommitListener listener,
-            SnapshotFiles files,
+            RaftFiles files,
             LeadershipFeed feed,
             RaftObserver observer,
             FatalErrorHandler fatal,
@@ -147,6 +150,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     }
 
     private void finishBatch() {
+        files.mark.applied(new Position(appliedIndex, appliedTerm));
         publish();
         checkpoint = new Checkpoint(published(), chunks.partial(), appliedIndex);
     }
@@ -209,14 +213,14 @@ final class RaftStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        SnapshotFiles.Content content = new SnapshotFiles.Content(published(), chunks.partial());
+        SnapshotContent content = new SnapshotContent(published(), chunks.partial());
         long index = appliedIndex;
         long term = appliedTerm;
         // Encoding takes seconds, and on a small machine there may be only one carrier for all virtual threads.
         Thread.ofPlatform().daemon().name("raft-snapshot").start(() -> {
             long begin = System.nanoTime();
             listener.beforeSnapshot();
-            Status status = save(content, writer);
+            Status status = save(content, writer.getCurrentMeta());
             if (status.isOk()) {
                 observer.snapshotWritten(System.nanoTime() - begin);
                 snapshotIndex = index;
@@ -226,19 +230,17 @@ final class RaftStateMachine extends StateMachineAdapter {
         });
     }
 
-    private Status save(SnapshotFiles.Content content, SnapshotWriter writer) {
-        Path directory = Path.of(writer.getPath());
+    /** Never returns {@code EIO}, which JRaft treats as fatal. The log still has every entry. */
+    private Status save(SnapshotContent content, SnapshotMeta meta) {
         try {
-            files.save(content, directory);
-            return writer.addFile(SnapshotFiles.NAME)
-                    ? Status.OK()
-                    : new Status(RaftError.EIO, "cannot add to the snapshot in %s", directory);
+            files.snapshots.save(meta, content);
+            return Status.OK();
         } catch (IOException cause) {
-            return new Status(RaftError.EIO, "cannot write the snapshot in %s: %s", directory, cause.getMessage());
+            return new Status(RaftError.EINTERNAL, "%s", cause.getMessage());
         } catch (RuntimeException cause) {
             // JRaft takes no further snapshots until it receives the status of this one.
             Tasks.failed("raft_snapshot", cause);
-            return new Status(RaftError.EINTERNAL, "cannot write the snapshot in %s: %s", directory, cause);
+            return new Status(RaftError.EINTERNAL, "cannot write the snapshot: %s", cause);
         }
     }
 
@@ -247,7 +249,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         Path directory = Path.of(reader.getPath());
         long begin = System.nanoTime();
         try {
-            SnapshotFiles.Content content = files.load(directory, this::makeRoom);
+            SnapshotContent content = SnapshotContent.load(machine.schema(), directory, this::makeRoom);
             machine.restore(content.state());
             chunks.restore(content.partial());
         } catch (IOException | RuntimeException cause) {
@@ -259,6 +261,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         appliedTerm = reader.load().getLastIncludedTerm();
         snapshotIndex = appliedIndex;
         snapshotTerm = appliedTerm;
+        files.mark.applied(Position.of(reader.load()));
         StateSnapshot snapshot = machine.snapshot();
         published.set(snapshot);
         checkpoint = new Checkpoint(snapshot, chunks.partial(), appliedIndex);

@@ -5,24 +5,22 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import dev.praetor.base.file.DurableFile;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.GuardedListener;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.UnknownCommandException;
+import dev.praetor.consensus.jraft.repair.RaftFiles;
 import dev.praetor.consensus.jraft.rpc.Peers;
+import dev.praetor.consensus.jraft.storage.Mark;
+import dev.praetor.consensus.jraft.storage.Position;
 import dev.praetor.consensus.jraft.storage.RocksLog;
-import dev.praetor.consensus.jraft.storage.SnapshotDirectory;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -34,6 +32,9 @@ import java.util.List;
  * <p>If the new configuration keeps no quorum of the old voters, writes may be lost, and the snapshot skips their
  * indexes. It skips Raft indexes instead of raising the offset, so that survivors with equal Raft positions still have
  * equal states.
+ *
+ * <p>JRaft never installs a snapshot with a lower index than a member's own. So a survivor whose log was longer than
+ * the elected leader's gives up its data in a {@link dev.praetor.consensus.jraft.repair repair}.
  */
 final class Recovery {
 
@@ -42,17 +43,17 @@ final class Recovery {
     private final JRaftSettings settings;
     private final RocksLog log;
     private final StateMachine machine;
-    private final SnapshotFiles files;
+    private final RaftFiles files;
     private final ChunkAssembler chunks = new ChunkAssembler();
 
     /** The voters in the member's snapshot, as Raft names them. */
     private List<String> snapshotVoters = List.of();
 
-    private Recovery(JRaftSettings settings, RocksLog log, StateMachine machine) {
+    private Recovery(JRaftSettings settings, RaftFiles files, StateMachine machine) {
         this.settings = settings;
-        this.log = log;
+        this.log = files.log;
         this.machine = machine;
-        this.files = new SnapshotFiles(machine.schema());
+        this.files = files;
     }
 
     /**
@@ -62,13 +63,13 @@ final class Recovery {
      * @param listener sees the entries that the snapshot replaces, as it would at a normal start
      * @throws ConsensusStartException if the file cannot be applied, in which case nothing was changed
      */
-    static boolean run(JRaftSettings settings, RocksLog log, StateMachine machine, CommitListener listener) {
+    static boolean run(JRaftSettings settings, RaftFiles files, StateMachine machine, CommitListener listener) {
         PeersFile file = new PeersFile(settings.peersDirectory());
         List<Member> members = file.read(settings.self().id());
         if (members.isEmpty()) {
             return false;
         }
-        new Recovery(settings, log, machine).replace(members, new GuardedListener(listener));
+        new Recovery(settings, files, machine).replace(members, new GuardedListener(listener));
         file.delete();
         return true;
     }
@@ -76,7 +77,6 @@ final class Recovery {
     private void replace(List<Member> members, CommitListener listener) {
         try {
             SnapshotBackup backup = new SnapshotBackup(settings.snapshots());
-            backup.revert();
             LogId snapshotId = readSnapshot();
             listener.replaced(machine.snapshot());
             LogId last = new LogReplay(log, settings.directory(), machine, chunks, _ -> true, listener)
@@ -92,6 +92,7 @@ final class Recovery {
             }
             if (last.getIndex() == snapshotId.getIndex()) {
                 backup.moveAside(snapshotId.getIndex());
+                files.snapshots.open(null);
             }
             listener.beforeSnapshot();
             writeSnapshot(last, members);
@@ -120,54 +121,31 @@ final class Recovery {
         return kept > oldVoters.size() / 2;
     }
 
-    private SnapshotDirectory open() throws IOException {
-        SnapshotDirectory snapshots = new SnapshotDirectory(settings.snapshots(), EngineOptions.raft());
-        if (!snapshots.init(null)) {
-            throw new IOException("cannot read the snapshots in " + settings.snapshots());
-        }
-        return snapshots;
-    }
-
     private LogId readSnapshot() throws IOException {
-        SnapshotReader reader = open().open();
-        if (reader == null) {
+        SnapshotMeta meta = files.snapshots.latest();
+        if (meta == null) {
             return new LogId(0, 0);
         }
-        try (reader) {
-            SnapshotFiles.Content content = files.load(Path.of(reader.getPath()), () -> {});
-            machine.restore(content.state());
-            chunks.restore(content.partial());
-            SnapshotMeta meta = reader.load();
-            snapshotVoters = List.copyOf(meta.getPeersList());
-            return new LogId(meta.getLastIncludedIndex(), meta.getLastIncludedTerm());
-        }
+        SnapshotContent content = SnapshotContent.load(machine.schema(), files.snapshots.path(meta), () -> {});
+        machine.restore(content.state());
+        chunks.restore(content.partial());
+        snapshotVoters = List.copyOf(meta.getPeersList());
+        return new LogId(meta.getLastIncludedIndex(), meta.getLastIncludedTerm());
     }
 
     private void writeSnapshot(LogId last, List<Member> members) throws IOException {
-        SnapshotDirectory snapshots = open();
-        SnapshotWriter writer = snapshots.create();
-        if (writer == null) {
-            throw new IOException("cannot write a snapshot to " + settings.snapshots());
-        }
-        try (writer) {
-            files.save(new SnapshotFiles.Content(machine.snapshot(), chunks.partial()), Path.of(writer.getPath()));
-            SnapshotMeta.Builder meta = SnapshotMeta.newBuilder()
-                    .setLastIncludedIndex(last.getIndex())
-                    .setLastIncludedTerm(last.getTerm());
-            for (Member member : members) {
-                if (member.voter()) {
-                    meta.addPeers(Peers.peer(member.id()).toString());
-                } else {
-                    meta.addLearners(Peers.nonVoter(member.id()).toString());
-                }
-            }
-            if (!writer.addFile(SnapshotFiles.NAME) || !writer.saveMeta(meta.build())) {
-                throw new IOException("cannot write a snapshot to " + writer.getPath());
+        SnapshotMeta.Builder builder =
+                SnapshotMeta.newBuilder().setLastIncludedIndex(last.getIndex()).setLastIncludedTerm(last.getTerm());
+        for (Member member : members) {
+            if (member.voter()) {
+                builder.addPeers(Peers.peer(member.id()).toString());
+            } else {
+                builder.addLearners(Peers.nonVoter(member.id()).toString());
             }
         }
-        if (snapshots.getLastSnapshotIndex() != last.getIndex()) {
-            throw new IOException("cannot write a snapshot to " + settings.snapshots());
-        }
-        DurableFile.syncDirectory(settings.snapshots());
+        SnapshotMeta meta = builder.build();
+        files.snapshots.save(meta, new SnapshotContent(machine.snapshot(), chunks.partial()));
+        Position end = Position.of(meta);
+        files.mark.open(new Mark(end, end, end.index(), Mark.votersOf(meta)));
     }
 }

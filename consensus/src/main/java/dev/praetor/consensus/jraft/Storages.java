@@ -6,21 +6,21 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
-import dev.praetor.consensus.jraft.storage.SnapshotDirectory;
-import java.nio.file.Path;
 
 /**
- * Supplies JRaft with Praetor's log and metadata storage. Both are opened and checked beforehand, so that problems are
+ * Supplies JRaft with Praetor's log, vote and snapshot storage. They are verified beforehand, so that problems are
  * reported with Praetor's error messages.
  */
 final class Storages extends DefaultJRaftServiceFactory {
 
     private final LogStorage log;
     private final RaftMetaStorage meta;
+    private final SnapshotStorage snapshots;
 
-    Storages(LogStorage log, RaftMetaStorage meta) {
+    Storages(LogStorage log, RaftMetaStorage meta, SnapshotStorage snapshots) {
         this.log = log;
         this.meta = meta;
+        this.snapshots = snapshots;
     }
 
     @Override
@@ -30,7 +30,7 @@ final class Storages extends DefaultJRaftServiceFactory {
 
     @Override
     public SnapshotStorage createSnapshotStorage(NodeOptions options) {
-        return new SnapshotDirectory(Path.of(options.getSnapshotUri()), options.getRaftOptions());
+        return snapshots;
     }
 
     @Override

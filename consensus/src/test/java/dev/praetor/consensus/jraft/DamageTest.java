@@ -9,6 +9,7 @@ import dev.praetor.consensus.Commands;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.Submission;
+import dev.praetor.consensus.jraft.snapshot.SnapshotFile;
 import dev.praetor.state.kv.ListEntries;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -248,7 +249,7 @@ class DamageTest {
             Commands.await(node.awaitLeader().apply(Commands.set("a", "v"), Consensus.ANY_TERM));
             Commands.await(node.awaitLeader().takeSnapshot());
         }
-        Path state = files(raft().resolve("snapshots"), SnapshotFiles.NAME).getLast();
+        Path state = files(raft().resolve("snapshots"), SnapshotFile.NAME).getLast();
         flip(state, Files.size(state) / 2);
         assertThatThrownBy(() -> new DurableNode(raft()).close())
                 .isInstanceOf(ConsensusStartException.class)

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
-import dev.praetor.consensus.jraft.storage.MetaFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +20,7 @@ final class GenerationTest {
         };
         JRaftSettings settings = new JRaftSettings(
                 new Member("a", "", true), List.of(), directory, Duration.ofSeconds(3), Duration.ofHours(1), 1, true);
-        Generation generation = new Generation(settings, new MetaFile(directory, fatal), () -> 0, fatal);
+        Generation generation = new Generation(settings, 0, null, () -> 0, fatal);
         generation.allowElections();
         assertThat(generation.allows(RaftMessage.VOTE, 0)).isTrue();
         for (int second = 1; second <= 15; second++) {

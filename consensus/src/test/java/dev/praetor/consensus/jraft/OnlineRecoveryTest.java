@@ -17,7 +17,6 @@ import dev.praetor.consensus.RaftObserver;
 import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.jraft.rpc.InProcessTransport;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
-import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.RecoveryFiles;
 import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.RaftPosition;
@@ -247,7 +246,7 @@ class OnlineRecoveryTest {
                 1,
                 true);
         FatalErrorHandler fatal = (message, _) -> fatalErrors.add(message);
-        Generation generation = new Generation(settings, new MetaFile(raftDirectory("b"), fatal), () -> 0, fatal);
+        Generation generation = new Generation(settings, 0, null, () -> 0, fatal);
         AtomicInteger checks = new AtomicInteger();
         generation.onSuspicion(checks::incrementAndGet);
         long second = Duration.ofSeconds(1).toNanos();
@@ -269,8 +268,7 @@ class OnlineRecoveryTest {
         AtomicInteger snapshotIndex = new AtomicInteger(7);
         JRaftSettings settings = JRaftSettings.of(new Member("b", "b", true), List.of(), raftDirectory("b"), 1);
         FatalErrorHandler fatal = (message, _) -> fatalErrors.add(message);
-        Generation generation =
-                new Generation(settings, new MetaFile(raftDirectory("b"), fatal), snapshotIndex::get, fatal);
+        Generation generation = new Generation(settings, 0, null, snapshotIndex::get, fatal);
         generation.begin(new RecoveryDecision(UUID.randomUUID().toString(), "c", List.of("b", "c"), 7));
 
         assertThat(generation.allows(RaftMessage.VOTE, 0)).isFalse();

@@ -146,6 +146,12 @@ public final class Journal implements CommitListener {
         });
     }
 
+    @Override
+    @SuppressWarnings("GuardedBy") // record runs the lambda under the lock.
+    public synchronized void abandoned() {
+        record(0, () -> restart(0));
+    }
+
     /** At startup, Raft loads its last snapshot, which is usually older than the journal, and replays the rest. */
     @Override
     @SuppressWarnings("GuardedBy") // advance runs the lambda under the lock.

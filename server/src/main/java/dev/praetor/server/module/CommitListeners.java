@@ -80,6 +80,13 @@ public final class CommitListeners implements CommitListener {
     }
 
     @Override
+    public void abandoned() {
+        for (Named each : listeners) {
+            Tasks.run(each.name(), each.listener()::abandoned);
+        }
+    }
+
+    @Override
     public void discarded() {
         for (Named each : listeners) {
             Tasks.run(each.name(), each.listener()::discarded);

@@ -103,8 +103,11 @@ public final class RecoveryModule implements ServerModule {
         QuorumRecovery raft = context.consensus().recovery();
         if (raft != null && links != null) {
             Witnesses witnesses = new Witnesses(context.pools().lan(), context.datacenter());
+            ForkWatch forks = new ForkWatch(context.settings().nodeId(), context.consensus(), raft, servers);
             GenerationWatch watch = new GenerationWatch(
                     context.settings().nodeId(), raft, servers, addresses, witnesses, context.timers());
+            context.pools().lanEvents().add(forks);
+            registry.onStart(forks::start);
             context.pools().lanEvents().add(watch);
             registry.onStart(watch::start);
             registry.beforeRaftStops(watch::close);

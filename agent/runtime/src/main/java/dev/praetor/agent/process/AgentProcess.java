@@ -52,6 +52,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -142,6 +143,9 @@ public final class AgentProcess {
             exit = AgentTls.enrolls(config)
                     ? enrollAndServe(config, nodeId, tls, logs)
                     : serve(config, nodeId, tls, logs, _ -> {});
+            while (exit.restart()) {
+                exit = restart(nodeId, logs);
+            }
         } catch (RuntimeException e) {
             log.atError().setCause(e).log("Unexpected error");
             exit = ShutdownMode.failed(1, e.toString());
@@ -153,6 +157,17 @@ public final class AgentProcess {
         }
         logs.close();
         return exit.code();
+    }
+
+    /** Starts a server again with its current files, so that it verifies and repairs its Raft data. */
+    private ShutdownMode restart(String nodeId, Logs logs) {
+        try {
+            clusterSettings = null;
+            RuntimeConfig config = load();
+            return serve(config, nodeId, tls(config), logs, _ -> {});
+        } catch (StartException e) {
+            return failedStart(e.text());
+        }
     }
 
     private RuntimeConfig load() throws StartException {
@@ -218,11 +233,18 @@ public final class AgentProcess {
         ServiceManager manager = ServiceManager.of(System.getenv());
         Reloads reloads = new Reloads(this::load, logs, manager, config.autoReload());
         Consumer<String> halt = reason -> halt(logs, reason);
+        // The time limit for a shutdown must not stop the next agent.
+        AtomicBoolean restarted = new AtomicBoolean();
+        FatalExit fatal = FatalExit.of(shutdown, reason -> {
+            if (!restarted.get()) {
+                halt.accept(reason);
+            }
+        });
         HostContext host = HostContext.system(
                 () -> Thread.startVirtualThread(manager::ready),
                 () -> shutdown.complete(ShutdownMode.left()),
                 reloads,
-                FatalExit.of(shutdown, halt),
+                fatal,
                 LogSystem.current());
         Signals signals = Signals.install(config.settings(), shutdown, reloads::onSignal);
         try (HeapGuard _ = HeapGuard.start(config.node(), halt)) {
@@ -236,6 +258,12 @@ public final class AgentProcess {
                 errors.flush();
             });
             ShutdownMode mode = await(shutdown, config);
+            if (mode.restart()) {
+                reloads.end();
+                agent.close();
+                restarted.set(true);
+                return mode;
+            }
             manager.stopping();
             boolean done = !mode.graceful() || leave(agent);
             ParallelTasks.run(agent::close, () -> updateLastSeen(config, false));

@@ -68,6 +68,11 @@ final class Reloads implements Reload.Action {
         watchFiles();
     }
 
+    /** Disables reloads, and releases the agent. */
+    synchronized void end() {
+        agent = null;
+    }
+
     private FileWatch newFileWatch(AutoReload watched) {
         return new FileWatch(() -> FileFingerprints.of(watched.enabled() ? watched.files() : List.of()));
     }
@@ -96,7 +101,7 @@ final class Reloads implements Reload.Action {
     }
 
     private synchronized boolean isCurrent(FileWatch watched) {
-        return files == watched;
+        return agent != null && files == watched;
     }
 
     @GuardedBy("this")

@@ -42,9 +42,19 @@ public record FatalExit(CompletableFuture<ShutdownMode> shutdown, Executor delay
         log.atError().setCause(cause).log(message);
         String detail = cause == null ? null : cause.getMessage();
         String reason = detail == null || message.contains(detail) ? message : message + ": " + detail;
-        if (shutdown.complete(ShutdownMode.failed(EXIT_STATUS, reason))) {
+        stop(ShutdownMode.failed(EXIT_STATUS, reason));
+    }
+
+    @Override
+    public void restart(String reason) {
+        log.atError().addKeyValue("reason", reason).log("Restarting the server to repair its Raft data");
+        stop(ShutdownMode.restartFor(reason));
+    }
+
+    private void stop(ShutdownMode mode) {
+        if (shutdown.complete(mode)) {
             // The shutdown may wait forever for the disk or thread that failed.
-            delayedExecutor.execute(() -> halt.accept(reason));
+            delayedExecutor.execute(() -> halt.accept(mode.reason()));
         }
     }
 }

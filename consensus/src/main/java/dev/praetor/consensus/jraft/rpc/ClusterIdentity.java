@@ -80,6 +80,11 @@ public final class ClusterIdentity {
         onNewerGeneration = listener;
     }
 
+    /** Stores the current ID again. */
+    public synchronized void save() {
+        store.accept(name);
+    }
+
     /** Moves to a later generation of the cluster. Existing connections are not affected. */
     public synchronized void advance(String newer) {
         store.accept(newer);

@@ -1,7 +1,5 @@
 package dev.praetor.consensus.jraft.rpc;
 
-import com.alipay.sofa.jraft.error.RaftError;
-import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -13,7 +11,7 @@ import java.util.function.Predicate;
  */
 public record FilteredTransport(RaftTransport next, Predicate<RaftMessage> allowed) implements RaftTransport {
     private static final String REASON =
-            "the server is checking for a recovery from lost quorum, or taking part in one";
+            "the server is being repaired, or is checking for or taking part in a recovery from lost quorum";
 
     @Override
     public Registration serve(String memberId, ClusterIdentity identity, Handler handler) {
@@ -24,10 +22,7 @@ public record FilteredTransport(RaftTransport next, Predicate<RaftMessage> allow
                     handler.handle(from, kind, request, response);
                     return;
                 }
-                response.accept(ResponseEncoding.encode(ErrorResponse.newBuilder()
-                        .setErrorCode(RaftError.EBUSY.getNumber())
-                        .setErrorMsg(REASON)
-                        .build()));
+                response.accept(ResponseEncoding.busy(REASON));
             }
 
             @Override

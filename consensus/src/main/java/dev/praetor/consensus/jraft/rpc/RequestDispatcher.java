@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class RequestDispatcher implements RaftTransport.Handler {
 
     private final Map<RaftMessage, RpcProcessor<?>> processors = new EnumMap<>(RaftMessage.class);
+    private final RequestScreen screen;
 
     /**
      * @param term supplies the latest known term; it must report a term before this member sends any vote in it
      */
-    public RequestDispatcher(LongSupplier term, StartupBacklog backlog) {
+    public RequestDispatcher(LongSupplier term, StartupBacklog backlog, RequestScreen screen) {
+        this.screen = screen;
         AppendProcessor append = new AppendProcessor(term, backlog);
         processors.put(RaftMessage.APPEND, append);
         processors.put(RaftMessage.HEARTBEAT, append);
@@ -44,6 +46,11 @@ public final class RequestDispatcher implements RaftTransport.Handler {
         Context context = new Context(from, response);
         try {
             Message message = BoundedParser.parse(kind.requestParser(), request);
+            String rejection = screen.rejection(from, message);
+            if (rejection != null) {
+                response.accept(ResponseEncoding.busy(rejection));
+                return;
+            }
             if (kind == RaftMessage.GET_FILE || kind == RaftMessage.INSTALL_SNAPSHOT) {
                 Thread.ofVirtual().name("raft-" + kind).start(() -> process(processors.get(kind), context, message));
                 return;

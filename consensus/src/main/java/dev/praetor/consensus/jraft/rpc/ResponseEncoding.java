@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft.rpc;
 
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -21,6 +22,14 @@ final class ResponseEncoding {
         result[0] = response instanceof ErrorResponse ? ERROR : NORMAL;
         System.arraycopy(body, 0, result, 1, body.length);
         return result;
+    }
+
+    /** Encodes a rejection that the sender retries, and that does not reveal this member's term. */
+    static byte[] busy(String reason) {
+        return encode(ErrorResponse.newBuilder()
+                .setErrorCode(RaftError.EBUSY.getNumber())
+                .setErrorMsg(reason)
+                .build());
     }
 
     static Message decode(RaftMessage kind, byte[] response) throws InvalidProtocolBufferException {

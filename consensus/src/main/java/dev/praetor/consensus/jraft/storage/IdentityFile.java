@@ -8,15 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** The one-line file that stores a member's cluster ID. May be used from any thread, but not concurrently. */
+/**
+ * The file that stores a member's cluster ID. It has the ID on two lines, which reveals a flipped bit in a way that
+ * releases since 0.3.0 can read. May be used from any thread, but not concurrently.
+ */
 public final class IdentityFile {
+    public static final String NAME = "cluster";
 
-    private static final String NAME = "cluster";
     private static final int ID_LENGTH = 36;
-    private static final String RESTORE =
-            "; restore the file from a backup or copy it from another server of the cluster";
+    private static final String RESTORE = "; copy the file from another server of the cluster";
 
     private final Path file;
     private final FatalErrorHandler fatal;
@@ -45,29 +46,25 @@ public final class IdentityFile {
             }
             return lines.getFirst();
         } catch (IOException cause) {
-            throw unusable(
-                    String.valueOf(cause.getMessage()),
-                    Remedies.of(cause, RESTORE + "; if this is the only server, delete the file"),
-                    cause);
+            throw Remedies.failure(
+                    "cannot read the cluster ID from " + file,
+                    cause,
+                    RESTORE + "; if this is the only server, delete the file");
         }
     }
 
     /** Returns the error for a server that has peers but no file. */
-    public ConsensusStartException missing() {
-        return unusable(
-                "the file is missing",
+    public DamageException missing() {
+        return new DamageException(
+                "cannot read the cluster ID from " + file + ": the file is missing",
                 RESTORE + "; if no server has it, write the same new UUID into it on all servers",
                 null);
-    }
-
-    private ConsensusStartException unusable(String reason, String remedy, @Nullable Throwable cause) {
-        return new ConsensusStartException("cannot read the cluster ID from " + file + ": " + reason + remedy, cause);
     }
 
     /** Writes the cluster ID and syncs it to disk. */
     public void save(String name) {
         try {
-            DurableFile.replace(file, name + "\n");
+            DurableFile.replace(file, (name + "\n").repeat(2));
         } catch (IOException cause) {
             fatal.fatal("cannot write the cluster ID to " + file + ": " + cause.getMessage(), cause);
         }

@@ -12,11 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 
 /**
  * Stores a member's term and vote in a small text file, which is replaced atomically and synced before each method
- * returns. A corrupt file prevents startup, because a member that forgot its vote could vote twice. Thread-safe.
+ * returns. A member that forgot its vote could vote twice, so the file has a checksum. Thread-safe.
  */
 public final class MetaFile implements RaftMetaStorage {
 
@@ -25,49 +26,61 @@ public final class MetaFile implements RaftMetaStorage {
     private final Path file;
     private final FatalErrorHandler fatal;
 
-    @GuardedBy("this")
-    private long term;
+    /** Readable while a sync holds the lock. */
+    private volatile long term;
+
+    private volatile BooleanSupplier mayCampaign = () -> true;
 
     @GuardedBy("this")
-    private PeerId votedFor = PeerId.emptyPeer();
+    private PeerId votedFor;
+
+    /** The contents of the file. */
+    public record Vote(long term, PeerId votedFor) {
+        public static final Vote NONE = new Vote(0, PeerId.emptyPeer());
+    }
+
+    public MetaFile(Path directory, Vote stored, FatalErrorHandler fatal) {
+        this.file = directory.resolve(NAME);
+        this.fatal = fatal;
+        term = stored.term();
+        votedFor = stored.votedFor();
+    }
 
     /**
      * Reads the file. If it does not exist, the term is 0 and there is no vote.
      *
      * @throws ConsensusStartException if the file is corrupt or unreadable
      */
-    public MetaFile(Path directory, FatalErrorHandler fatal) {
-        this.file = directory.resolve(NAME);
-        this.fatal = fatal;
+    public static Vote read(Path directory) {
+        Path file = directory.resolve(NAME);
         try {
-            PrivateFiles.createDirectory(directory);
-            if (Files.exists(file)) {
-                load(Files.readAllLines(file, StandardCharsets.UTF_8));
-            }
+            return Files.exists(file) ? parse(Files.readAllLines(file, StandardCharsets.UTF_8)) : Vote.NONE;
         } catch (IOException | RuntimeException cause) {
-            throw new ConsensusStartException(
-                    "cannot read the Raft term and vote from " + file + ": " + cause.getMessage()
-                            + Remedies.of(
-                                    cause,
-                                    "; restore the file or remove this server from the cluster and let it rejoin;"
-                                            + " if this is the only server, delete the file"),
-                    cause);
+            throw Remedies.failure(
+                    "cannot read the Raft term and vote from " + file,
+                    cause,
+                    "; if this is the only server, delete the file");
         }
     }
 
-    @GuardedBy("this")
-    private void load(List<String> lines) throws IOException {
+    /** Blocking messages cannot stop a campaign, because a member that replays an early log may be its only voter. */
+    public void campaignOnlyIf(BooleanSupplier condition) {
+        mayCampaign = condition;
+    }
+
+    private static Vote parse(List<String> lines) throws IOException {
         if (lines.size() != 3
                 || !lines.get(0).startsWith("term=")
                 || !lines.get(1).startsWith("voted_for=")
                 || !lines.get(2).equals(checksum(lines.get(0), lines.get(1)))) {
             throw new IOException("the file is damaged");
         }
-        term = Long.parseLong(lines.get(0).substring("term=".length()));
+        PeerId votedFor = PeerId.emptyPeer();
         String vote = lines.get(1).substring("voted_for=".length());
         if (!vote.isEmpty() && !votedFor.parse(vote)) {
             throw new IOException("the vote is damaged");
         }
+        return new Vote(Long.parseLong(lines.get(0).substring("term=".length())), votedFor);
     }
 
     private static String checksum(String termLine, String voteLine) {
@@ -105,7 +118,7 @@ public final class MetaFile implements RaftMetaStorage {
     }
 
     @Override
-    public synchronized long getTerm() {
+    public long getTerm() {
         return term;
     }
 
@@ -122,8 +135,10 @@ public final class MetaFile implements RaftMetaStorage {
 
     @Override
     public synchronized boolean setTermAndVotedFor(long newTerm, PeerId peer) {
+        // A new term comes with a vote only when this member votes for itself. JRaft steps down if that fails.
+        boolean denied = newTerm > term && !peer.isEmpty() && !mayCampaign.getAsBoolean();
         term = newTerm;
-        votedFor = peer.copy();
-        return save();
+        votedFor = denied ? PeerId.emptyPeer() : peer.copy();
+        return save() && !denied;
     }
 }

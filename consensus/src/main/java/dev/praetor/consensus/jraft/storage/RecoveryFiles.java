@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * server that was lost. Writes are atomic and synced. May be used from any thread, but not concurrently.
  */
 public final class RecoveryFiles {
+    public static final String NAME = "recovery";
+    public static final String REMEDY = "; delete the file if the cluster has had a leader since its last recovery";
+
     private static final Pattern FORMAT = Pattern.compile(
             "cluster=(\\S{36})\nleader=(\\S+)\nsurvivors=(\\S+)\nlast_index=([0-9]{1,18})\ncomplete=(true|false)\n");
 
@@ -33,7 +36,7 @@ public final class RecoveryFiles {
     public record Stored(RecoveryDecision decision, boolean complete) {}
 
     public RecoveryFiles(Path directory, FatalErrorHandler fatal) {
-        recovery = directory.resolve("recovery");
+        recovery = directory.resolve(NAME);
         superseded = directory.resolve("superseded");
         this.fatal = fatal;
     }
@@ -60,11 +63,7 @@ public final class RecoveryFiles {
                             Long.parseLong(fields.group(4))),
                     Boolean.parseBoolean(fields.group(5)));
         } catch (IOException cause) {
-            throw new ConsensusStartException(
-                    "cannot read " + recovery + ": " + cause.getMessage()
-                            + Remedies.of(
-                                    cause, "; delete the file if the cluster has had a leader since its last recovery"),
-                    cause);
+            throw Remedies.failure("cannot read " + recovery, cause, REMEDY);
         }
     }
 

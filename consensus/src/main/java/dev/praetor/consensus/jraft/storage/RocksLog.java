@@ -3,9 +3,7 @@ package dev.praetor.consensus.jraft.storage;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
-import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
-import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
 import com.alipay.sofa.jraft.entity.codec.LogEntryEncoder;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
@@ -18,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -26,6 +25,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the Raft log in RocksDB. The key is the index as eight big-endian bytes, and the value is the entry with its
@@ -33,19 +34,16 @@ import org.rocksdb.WriteBatch;
  *
  * <p>This replaces JRaft's RocksDB storage, which hides the reason it fails to open, accepts a log that is corrupt in
  * the middle (by default RocksDB drops everything after the first bad write-ahead log record), and ignores the block
- * cache size. Opening the log reads every entry once. A final record truncated by a crash was never acknowledged and is
- * dropped by RocksDB; any other corrupt or missing entry prevents startup.
+ * cache size. {@link LogContents} verifies the log before it is opened, and until then it reads as empty.
  *
  * <p>Reads run concurrently with appends. The lock only keeps the database open while it is in use.
  */
 public final class RocksLog implements LogStorage {
 
-    private static final String IN_USE = "; is another server running on this directory?";
-
-    private static final String REMEDY =
-            "; restore the directory from a backup, or remove this server from the cluster and let it rejoin";
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
     private final Path directory;
+    private final MarkFile mark;
     private final FatalErrorHandler fatal;
     private final LogEntryEncoder encoder = LogEntryV2CodecFactory.getInstance().encoder();
     private final LogEntryDecoder decoder = LogEntryV2CodecFactory.getInstance().decoder();
@@ -60,78 +58,43 @@ public final class RocksLog implements LogStorage {
 
     private @Nullable RocksDB database;
 
-    /**
-     * Opens and verifies the log.
-     *
-     * @throws ConsensusStartException if it cannot be opened or an entry is corrupt or missing
-     */
-    public RocksLog(Path directory, FatalErrorHandler fatal) {
+    public RocksLog(Path directory, MarkFile mark, FatalErrorHandler fatal) {
         this.directory = directory;
+        this.mark = mark;
         this.fatal = fatal;
         settings = new RocksSettings();
+    }
+
+    /**
+     * Opens a verified log for writing, or creates an empty one.
+     *
+     * @throws ConsensusStartException if that fails
+     */
+    public void open(LogContents contents) {
+        lock.writeLock().lock();
         try {
             PrivateFiles.createDirectory(directory);
-            WriteAheadFile.check(directory);
-            RocksDB db = RocksDB.open(settings.options(), directory.toString());
-            database = db;
+            for (Map.Entry<Path, Long> torn : contents.tornAppends().entrySet()) {
+                LOG.atWarn()
+                        .addKeyValue("file", torn.getKey())
+                        .addKeyValue("last_index", contents.last().index())
+                        .log("dropping the last append to the Raft log, which a crash left incomplete");
+                WriteAheadFile.truncate(torn.getKey(), torn.getValue());
+            }
+            database = RocksDB.open(settings.options(), directory.toString());
             PrivateFiles.restrictTree(directory);
-            check(db);
-            written = getLastLogIndex() > 0;
+            configurations.addAll(contents.configurations());
+            written = contents.last().index() > 0;
         } catch (RocksDBException | IOException cause) {
-            release();
+            String step = "cannot open the Raft log in " + directory;
             String message = String.valueOf(cause.getMessage());
             // RocksDB has no status code for a held lock. Failing to create the lock file is a different error.
-            boolean inUse = message.startsWith("While lock file") || message.startsWith("lock hold by current process");
-            throw new ConsensusStartException(
-                    "cannot open the Raft log in " + directory + ": " + message
-                            + (inUse ? IN_USE : Remedies.of(cause, REMEDY)),
-                    cause);
-        } catch (ConsensusStartException damaged) {
-            release();
-            throw damaged;
+            throw message.startsWith("While lock file") || message.startsWith("lock hold by current process")
+                    ? new ConsensusStartException(step + ": " + message + LogContents.IN_USE, cause)
+                    : Remedies.failure(step, cause, Remedies.REBUILD);
+        } finally {
+            lock.writeLock().unlock();
         }
-    }
-
-    private void check(RocksDB db) throws RocksDBException {
-        try (RocksIterator entries = db.newIterator(settings.totalOrderRead())) {
-            long expected = -1;
-            for (entries.seekToFirst(); entries.isValid(); entries.next()) {
-                long index = index(entries.key());
-                if (expected >= 0 && index != expected) {
-                    throw damaged(expected, "it is missing; the next entry is " + index);
-                }
-                check(index, entries.value());
-                expected = index + 1;
-            }
-            // A corrupt block ends the iteration silently, so check the status.
-            entries.status();
-        }
-    }
-
-    private void check(long index, byte[] value) {
-        LogEntry entry = decode(value);
-        if (entry == null || entry.getId().getIndex() != index) {
-            throw damaged(index, "it cannot be read");
-        }
-        if (entry.isCorrupted()) {
-            throw damaged(index, "its checksum does not match");
-        }
-        if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
-            configurations.add(entry);
-        }
-    }
-
-    private @Nullable LogEntry decode(byte[] value) {
-        try {
-            return decoder.decode(value);
-        } catch (RuntimeException unreadable) {
-            return null;
-        }
-    }
-
-    private ConsensusStartException damaged(long index, String reason) {
-        return new ConsensusStartException(
-                "the Raft log in " + directory + " is damaged at entry " + index + ": " + reason + REMEDY, null);
     }
 
     /** Sets the listener that receives the last entry of each append, on the appending thread. */
@@ -162,10 +125,6 @@ public final class RocksLog implements LogStorage {
 
     @Override
     public void shutdown() {
-        release();
-    }
-
-    private void release() {
         lock.writeLock().lock();
         try {
             RocksDB db = database;
@@ -173,8 +132,9 @@ public final class RocksLog implements LogStorage {
                 database = null;
                 newest = null;
                 db.close();
-                settings.close();
+                mark.close();
             }
+            settings.close();
         } finally {
             lock.writeLock().unlock();
         }
@@ -191,7 +151,12 @@ public final class RocksLog implements LogStorage {
             RocksDB db = database;
             return db == null ? fallback : work.run(db);
         } catch (RocksDBException cause) {
-            fatal.fatal("cannot " + action + " the Raft log in " + directory + ": " + cause.getMessage(), cause);
+            String message = "cannot " + action + " the Raft log in " + directory + ": " + cause.getMessage();
+            if (Remedies.isDamage(cause)) {
+                fatal.restart(message);
+            } else {
+                fatal.fatal(message, cause);
+            }
             return fallback;
         } finally {
             lock.readLock().unlock();
@@ -255,6 +220,7 @@ public final class RocksLog implements LogStorage {
             return added.size();
         });
         if (count > 0) {
+            mark.appended(added);
             onSynced.accept(added.getLast());
         }
         return count;
@@ -266,7 +232,8 @@ public final class RocksLog implements LogStorage {
         byte[] from = key(0);
         byte[] to = key(firstIndexKept);
         return withDatabase("truncate", false, db -> {
-            db.deleteRange(from, to);
+            // If a crash undid this but not the next step, the log would have a gap.
+            db.deleteRange(db.getDefaultColumnFamily(), settings.syncWrite(), from, to);
             db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(from, to), false);
             PrivateFiles.restrictTree(directory);
             return true;
@@ -275,6 +242,7 @@ public final class RocksLog implements LogStorage {
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
+        mark.lower(lastIndexKept);
         newest = null;
         return withDatabase("truncate", false, db -> {
             db.deleteRange(
@@ -283,44 +251,28 @@ public final class RocksLog implements LogStorage {
         });
     }
 
-    /** Restarts the log after an installed snapshot. JRaft needs an entry at the next index to find its position. */
+    /** Deletes all entries, because they conflict with an installed snapshot that ends before {@code nextIndex}. */
     @Override
     public boolean reset(long nextIndex) {
-        LogEntry existing = getEntry(nextIndex);
-        LogEntry first = existing == null ? placeholder(nextIndex) : existing;
-        newest = null;
-        written = true;
-        return withDatabase("reset", false, db -> {
-            try (WriteBatch batch = new WriteBatch()) {
-                batch.deleteRange(key(0), key(Long.MAX_VALUE));
-                batch.put(key(nextIndex), encoder.encode(first));
-                db.write(settings.syncWrite(), batch);
-            }
-            return true;
-        });
+        mark.lower(nextIndex - 1);
+        return clear();
     }
 
     /** Deletes all entries, once a snapshot covers them. */
-    public void clear() {
+    public boolean clear() {
         newest = null;
-        withDatabase("reset", false, db -> {
+        configurations.clear();
+        return withDatabase("reset", false, db -> {
             db.deleteRange(db.getDefaultColumnFamily(), settings.syncWrite(), key(0), key(Long.MAX_VALUE));
             return true;
         });
-        configurations.clear();
-    }
-
-    private static LogEntry placeholder(long index) {
-        LogEntry entry = new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
-        entry.setId(new LogId(index, 0));
-        return entry;
     }
 
     private static byte[] key(long index) {
         return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
     }
 
-    private static long index(byte[] key) {
+    static long index(byte[] key) {
         return ByteBuffer.wrap(key).getLong();
     }
 }

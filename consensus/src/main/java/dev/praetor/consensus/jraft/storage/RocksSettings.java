@@ -13,7 +13,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * The RocksDB options for the log. They use half the memory of JRaft's defaults, because entries are read from disk
- * only at startup and for lagging members. Owned and closed by {@link RocksLog}.
+ * only at startup and for lagging members. Close them after the database.
  */
 final class RocksSettings implements AutoCloseable {
 

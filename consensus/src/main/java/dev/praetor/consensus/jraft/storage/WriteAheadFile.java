@@ -1,13 +1,19 @@
 package dev.praetor.consensus.jraft.storage;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -41,29 +47,53 @@ final class WriteAheadFile {
     /**
      * Checks all write-ahead logs of a closed database.
      *
+     * @return the file that ends in a torn append, if any, and the length of its intact records
      * @throws DamagedException if a record before the last append is corrupt
      */
-    static void check(Path directory) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
-            for (Path file : files) {
-                long position = findCorruption(file);
-                if (position >= 0) {
-                    throw new DamagedException("checksum mismatch in " + file.getFileName() + " at byte " + position
-                            + ", before other entries");
+    static Map<Path, Long> check(Path directory) throws IOException {
+        Map<Path, Long> torn = new HashMap<>();
+        boolean laterAppend = false;
+        for (Path file : newestFirst(directory)) {
+            try (Arena arena = Arena.ofConfined();
+                    FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+                WriteAheadFile log =
+                        new WriteAheadFile(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena)
+                                .asByteBuffer());
+                int intact = log.intactLength();
+                // Zeros at the end of an older file are unused space.
+                if (laterAppend ? log.hasDataFrom(intact) : intact < channel.size()) {
+                    if (laterAppend || log.hasAppendAfter(intact)) {
+                        throw new DamagedException("checksum mismatch in " + file.getFileName() + " at byte " + intact
+                                + ", before other entries");
+                    }
+                    torn.put(file, (long) intact);
                 }
+                laterAppend |= intact > 0;
             }
         }
+        return torn;
     }
 
-    private static long findCorruption(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            ByteBuffer mapped = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
-            return new WriteAheadFile(mapped).findCorruption();
+    private static List<Path> newestFirst(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(file -> file.toString().endsWith(SUFFIX))
+                    .sorted(Comparator.comparingInt(
+                                    (Path file) -> file.toString().length())
+                            .thenComparing(Path::toString)
+                            .reversed())
+                    .toList();
         }
     }
 
-    /** Returns the offset of a corrupt record, or -1 if all records before the last append are intact. */
-    private long findCorruption() {
+    /** Removes a torn append. RocksDB tolerates a short last record, but not one with unwritten sectors. */
+    static void truncate(Path file, long length) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(length).force(true);
+        }
+    }
+
+    /** Returns the offset of the first unreadable record, or of the end of the file. */
+    private int intactLength() {
         int position = 0;
         while (position < bytes.limit()) {
             if (BLOCK - position % BLOCK < HEADER) {
@@ -71,11 +101,15 @@ final class WriteAheadFile {
                 continue;
             }
             if (!isRecord(position, LAST)) {
-                return hasAppendAfter(position) ? position : -1;
+                break;
             }
             position += HEADER + length(position);
         }
-        return -1;
+        return position;
+    }
+
+    private boolean hasDataFrom(int start) {
+        return IntStream.range(start, bytes.limit()).anyMatch(position -> bytes.get(position) != 0);
     }
 
     private boolean hasAppendAfter(int damaged) {

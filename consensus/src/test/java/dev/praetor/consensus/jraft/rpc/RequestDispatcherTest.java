@@ -17,7 +17,7 @@ final class RequestDispatcherTest {
         byte[] request = Confirmation.request("praetor", PeerId.parsePeer("a:1"), PeerId.parsePeer("b:1"), 7)
                 .toByteArray();
         // No JRaft node is running, so the dispatcher must respond itself.
-        new RequestDispatcher(() -> 8, new StartupBacklog())
+        new RequestDispatcher(() -> 8, new StartupBacklog(), (_, _) -> null)
                 .handle("leader", RaftMessage.HEARTBEAT, request, responses::add);
         assertThat(responses).hasSize(1);
         assertThat(ResponseEncoding.decode(RaftMessage.HEARTBEAT, responses.getFirst()))

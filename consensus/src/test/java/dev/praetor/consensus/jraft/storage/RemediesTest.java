@@ -9,15 +9,18 @@ import org.rocksdb.Status;
 
 final class RemediesTest {
     private static String remedy(Status.Code code, Status.SubCode detail) {
-        return Remedies.of(new RocksDBException(new Status(code, detail, "")), "replace");
+        return Remedies.failure("open", new RocksDBException(new Status(code, detail, "")), "; replace")
+                .getMessage()
+                .replaceFirst("^[^;]*", "");
     }
 
     @Test
     void advisesReplacingOnlyDamagedData() {
         assertThat(remedy(Status.Code.IOError, Status.SubCode.NoSpace)).startsWith("; free some space");
         assertThat(remedy(Status.Code.IOError, Status.SubCode.None)).startsWith("; check the disk");
-        assertThat(Remedies.of(new AccessDeniedException("raft_meta"), "replace"))
+        assertThat(Remedies.failure("open", new AccessDeniedException("raft_meta"), "; replace")
+                        .getMessage())
                 .contains("permissions");
-        assertThat(remedy(Status.Code.Corruption, Status.SubCode.None)).isEqualTo("replace");
+        assertThat(remedy(Status.Code.Corruption, Status.SubCode.None)).isEqualTo("; replace");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
+import dev.praetor.consensus.FatalErrorHandler;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -31,9 +32,12 @@ class RocksLogTest {
     }
 
     private static RocksLog open(Path path) {
-        return new RocksLog(path, (message, cause) -> {
+        FatalErrorHandler fatal = (message, cause) -> {
             throw new AssertionError(message, cause);
-        });
+        };
+        RocksLog opened = new RocksLog(path, new MarkFile(path, fatal), fatal);
+        opened.open(LogContents.read(path));
+        return opened;
     }
 
     private static LogEntry entry(long index, long term, int size) {

@@ -1,0 +1,164 @@
+package dev.praetor.consensus.jraft.repair;
+
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.core.Voters;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.google.protobuf.Message;
+import dev.praetor.consensus.Forks;
+import dev.praetor.consensus.Leadership;
+import dev.praetor.consensus.jraft.rpc.LeaderRequest;
+import dev.praetor.consensus.jraft.rpc.Peers;
+import dev.praetor.consensus.jraft.rpc.RequestScreen;
+import dev.praetor.consensus.jraft.storage.Position;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a member from following the leader of a fork, which JRaft would let overwrite committed entries. The guard
+ * cannot tell which side is right, so it only rejects and reports. The package has the design note. Thread-safe.
+ */
+public final class ForkGuard implements RequestScreen, Forks {
+    private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
+
+    /** How long a rejected leader counts as active. It sends several heartbeats in this time. */
+    private static final Duration ACTIVE = Duration.ofSeconds(2);
+
+    private final NodeImpl node;
+    private final PeerId self;
+    private final RaftFiles files;
+    private final Repair repair;
+    private final Supplier<Leadership> leadership;
+    private final BooleanSupplier awaitingRecovery;
+
+    private volatile @Nullable Rival rival;
+    private volatile Runnable listener = () -> {};
+
+    /** @param proven whether its log conflicts with a committed entry, which holds for the rest of its term */
+    private record Rival(String id, LeaderRequest request, String reason, boolean proven, long seenNanos) {
+        boolean isActive() {
+            return System.nanoTime() - seenNanos < ACTIVE.toNanos();
+        }
+    }
+
+    /** @param awaitingRecovery whether the member has agreed to take a snapshot that may lack committed entries */
+    public ForkGuard(
+            NodeImpl node,
+            PeerId self,
+            RaftFiles files,
+            Repair repair,
+            Supplier<Leadership> leadership,
+            BooleanSupplier awaitingRecovery) {
+        this.node = node;
+        this.self = self;
+        this.files = files;
+        this.repair = repair;
+        this.leadership = leadership;
+        this.awaitingRecovery = awaitingRecovery;
+    }
+
+    @Override
+    public @Nullable String rejection(String from, Message message) {
+        LeaderRequest request = LeaderRequest.of(message);
+        if (request == null || !node.getNodeState().isActive() || awaitingRecovery.getAsBoolean()) {
+            return null;
+        }
+        if (node.getNodeState() == State.STATE_LEADER && voters().equals(Set.of(self))) {
+            return reject(from, request, "this server is the only voter in its own configuration", false);
+        }
+        // JRaft rejects a deposed leader, whose log may well conflict. Read the term last, so that it is at least the
+        // term in which the entry was committed.
+        Position committed = files.mark.committed();
+        boolean provisional = committed.index() > 0 && committed.index() == files.mark.forcedIndex();
+        if (request.term() < files.meta.getTerm()) {
+            return null;
+        }
+        Rival known = rival;
+        if (known != null && known.proven() && known.request().equals(request)) {
+            return reject(from, request, known.reason(), true);
+        }
+        if (conflicts(message, committed, provisional)) {
+            if (provisional && voters().contains(Peers.peer(from))) {
+                repair.request("after the recovery with peers.json, the elected leader has different data", from);
+            }
+            return reject(from, request, "its log lacks " + committed + ", which is committed", true);
+        }
+        String leader = leadership.get().leaderId();
+        if (!leader.isEmpty() && !leader.equals(from) && !request.addressesVoter() && voters().contains(self)) {
+            // If this member really was removed, its current leader has no quorum and will soon step down.
+            return "the server is a voter under another leader";
+        }
+        return null;
+    }
+
+    private Set<PeerId> voters() {
+        return Voters.of(node).all();
+    }
+
+    /**
+     * Returns whether a leader's request names an entry that cannot be in the same log as a committed one.
+     *
+     * @param provisional whether {@code committed} ends a snapshot from {@code peers.json}, which differs from any
+     *     shorter snapshot of another survivor
+     */
+    static boolean conflicts(Message request, Position committed, boolean provisional) {
+        if (request instanceof InstallSnapshotRequest install) {
+            Position snapshot = Position.of(install.getMeta());
+            return committed.conflictsWith(snapshot) || (provisional && snapshot.index() < committed.index());
+        }
+        AppendEntriesRequest append = (AppendEntriesRequest) request;
+        boolean conflict = committed.conflictsWith(new Position(append.getPrevLogIndex(), append.getPrevLogTerm()));
+        for (int i = 0; i < append.getEntriesCount() && !conflict; i++) {
+            conflict = committed.conflictsWith(new Position(
+                    append.getPrevLogIndex() + 1 + i, append.getEntries(i).getTerm()));
+        }
+        return conflict;
+    }
+
+    private String reject(String from, LeaderRequest request, String reason, boolean proven) {
+        Rival previous = rival;
+        rival = new Rival(from, request, reason, proven, System.nanoTime());
+        if (previous == null || !previous.request().equals(request)) {
+            LOG.atError()
+                    .addKeyValue("leader", from)
+                    .addKeyValue("term", request.term())
+                    .addKeyValue("reason", reason)
+                    .log("rejecting a leader with a conflicting Raft log; one of the two servers may run on an old copy"
+                            + " of its data directory (see \"Old copies\" in recovery.md)");
+        }
+        listener.run();
+        return "the server has a conflicting Raft log";
+    }
+
+    /**
+     * Returns whether another leader is replicating to this sole voter as one of its own voters. That leader has a
+     * quorum without this member, so any write that this member accepts will be lost.
+     */
+    public boolean isOutvoted() {
+        Rival known = rival;
+        return known != null && !known.proven() && known.request().addressesVoter() && known.isActive() && !isForced();
+    }
+
+    @Override
+    public String rejectedLeader() {
+        Rival known = rival;
+        return known != null && known.isActive() ? known.id() : "";
+    }
+
+    @Override
+    public boolean isForced() {
+        return files.mark.forcedIndex() > 0;
+    }
+
+    @Override
+    public void onRejection(Runnable action) {
+        listener = action;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.praetor.consensus.jraft.repair;
+
+import dev.praetor.base.file.DurableFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file {@code repair}, which exists from the decision to give up a member's data until the member has caught up.
+ * Its existence is what counts, so a damaged or empty file still starts a repair.
+ *
+ * @param aside the name of the directory for the old files; empty until the repair has begun to move them
+ * @param elected the leader whose data this member takes without proof of a quorum; usually empty
+ */
+record RepairFile(String reason, String aside, String elected) {
+    static final String NAME = "repair";
+
+    private static final Pattern FORMAT =
+            Pattern.compile("aside=((?:damaged-[0-9TZ.]+)?)\nelected=(\\S*)\nreason=(.*)\n", Pattern.DOTALL);
+
+    /** Returns null if the file does not exist. */
+    static @Nullable RepairFile read(Path directory) throws IOException {
+        Path file = directory.resolve(NAME);
+        if (Files.notExists(file)) {
+            return null;
+        }
+        Matcher fields = FORMAT.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        return fields.matches()
+                ? new RepairFile(fields.group(3), fields.group(1), fields.group(2))
+                : new RepairFile("the file " + file + " requests a repair", "", "");
+    }
+
+    void write(Path directory) throws IOException {
+        DurableFile.replace(
+                directory.resolve(NAME), "aside=" + aside + "\nelected=" + elected + "\nreason=" + reason + "\n");
+    }
+}

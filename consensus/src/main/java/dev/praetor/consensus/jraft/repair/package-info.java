@@ -1,0 +1,61 @@
+/**
+ * Contains a storage fault on one server, and repairs that server from the others.
+ *
+ * <h2>The problem</h2>
+ *
+ * <p>Raft assumes that a server never forgets. Suppose that a write is on servers A and B, and C lags. If A loses the
+ * end of its log and still votes, it can elect C, which then erases the write from B. So one bad disk destroys data on
+ * a healthy one. Emptying A's directory has the same effect, and merely stopping A leaves the cluster degraded until an
+ * operator acts.
+ *
+ * <h2>The invariant</h2>
+ *
+ * <p>A member that may have forgotten an entry or a vote takes no part in elections until it holds everything that a
+ * current leader had. Its files stay untouched until the others have proven a quorum without it, and are never deleted.
+ *
+ * <h2>Detection</h2>
+ *
+ * <p>{@link StorageAudit} reads every file at startup, before any is opened for writing. Checksums find corruption.
+ * They cannot find a log that is intact but too short, so a {@link dev.praetor.consensus.jraft.storage.Mark} outside
+ * the log records how far it has reached. A running server that finds a problem restarts, so there is only one path
+ * into a repair, and no cache or watch survives from the wrong state.
+ *
+ * <h2>States</h2>
+ *
+ * <pre>
+ *           damage, or the file "repair"          a leader confirms            the leader's backlog
+ *                   at startup                        its quorum              is applied and synced
+ *  INTACT -----------------------------> WAITING -------------------> CATCHING_UP -----------------> INTACT
+ * </pre>
+ *
+ * <ul>
+ *   <li>While <em>waiting</em>, Raft runs on {@link RaftFiles} that read as empty, and {@link Repair} rejects every
+ *       request. It asks each leader that calls to confirm its leadership. This member acknowledges nothing, so a
+ *       confirmation proves a quorum of other members. Following the first leader that calls would not work: it may
+ *       have been deposed with this member's forgotten vote.
+ *   <li>While <em>catching up</em>, the old files are set aside, and the member follows leaders of the confirmed term
+ *       or later. Its acknowledgments count, because they are true. A restart leads back to waiting.
+ * </ul>
+ *
+ * <p>Afterward the log has an entry of the confirmed term, which no candidate in that term or an earlier one has. So
+ * the member cannot vote twice in those terms.
+ *
+ * <h2>Forks</h2>
+ *
+ * <p>A whole directory from an old copy is consistent, so no audit can reject it. Usually the member just lags. But if
+ * it was the only voter at the time, it elects itself and commits entries of its own: a <em>fork</em>. Both sides have
+ * the same cluster ID, and JRaft would let the higher term win.
+ *
+ * <p>{@link ForkGuard} keeps the sides apart. A real leader has every committed entry, so the guard rejects a leader
+ * whose requests contradict this member's last committed entry. That evidence is symmetric, and so the server decides
+ * by comparing configurations with the others ({@code ForkVerdict}). The side without a majority is repaired. If both
+ * sides used the same terms and the guard sees no contradiction, comparing the replicas' hashes finds the difference.
+ *
+ * <p>{@code peers.json} forks on purpose, because it commits each survivor's whole log. There, the election decides: a
+ * survivor that conflicts with the <em>elected</em> leader sets its files aside without a confirmation, and keeps
+ * voting for that leader alone. Otherwise two survivors would never have a quorum.
+ */
+@NullMarked
+package dev.praetor.consensus.jraft.repair;
+
+import org.jspecify.annotations.NullMarked;
