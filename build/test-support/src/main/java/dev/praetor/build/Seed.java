@@ -10,7 +10,8 @@ public final class Seed {
         System.err.println("Randomized tests use -Dpraetor.seed=" + VALUE);
     }
 
-    private static final boolean SOAK = Boolean.getBoolean("praetor.soak");
+    /** Whether {@code -Dpraetor.soak} is set, as it is by the soak script. */
+    public static final boolean SOAK = Boolean.getBoolean("praetor.soak");
 
     private Seed() {}
 

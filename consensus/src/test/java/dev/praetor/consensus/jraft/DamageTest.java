@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.build.FileFault;
 import dev.praetor.build.Seed;
 import dev.praetor.consensus.Commands;
 import dev.praetor.consensus.Consensus;
@@ -20,9 +21,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,14 +103,30 @@ class DamageTest {
     }
 
     @Test
-    void dropsOnlyATruncatedFinalRecord() throws IOException {
+    void dropsATruncatedFinalRecordAfterACleanShutdownOnlyOnRequest() throws IOException {
         write(0, 100);
         Path tail = largest(files(raft().resolve("log"), ".log"));
         try (RandomAccessFile access = new RandomAccessFile(tail.toFile(), "rw")) {
             access.setLength(access.length() - 3);
         }
-        // At most the last entry was truncated.
-        assertThat(countKeys()).isBetween(99, 100);
+        assertThatThrownBy(this::countKeys)
+                .hasMessageContaining("ends at entry 100, but it had reached entry 101")
+                .hasMessageEndingWith("delete " + raft().resolve("mark"));
+
+        Files.delete(raft().resolve("mark"));
+        assertThat(countKeys()).isEqualTo(99);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log/CURRENT", "log/MANIFEST-N", "log/N.sst", "log/N.log"})
+    void changesNothingIfALogFileIsMissing(String kind) throws IOException {
+        write(0, 5);
+        write(5, 10);
+        Files.delete(FileFault.kinds(raft()).get(kind));
+        Map<Path, Long> damaged = DurableCluster.checksums(raft());
+
+        assertThatThrownBy(this::countKeys).hasMessageContaining("nothing was changed");
+        assertThat(DurableCluster.checksums(raft())).isEqualTo(damaged);
     }
 
     @Test
@@ -143,9 +160,9 @@ class DamageTest {
         long seed = Seed.VALUE;
         Random random = new Random(seed);
         Path original = directory.resolve("original");
-        copy(raft(), original);
+        DurableCluster.copy(raft(), original);
         for (int trial = 0; trial < 40; trial++) {
-            copy(original, raft());
+            DurableCluster.copy(original, raft());
             List<Path> files = files(raft().resolve("log"), "").stream()
                     .filter(file -> size(file) > 0 && !isInfoLog(file))
                     .toList();
@@ -169,11 +186,6 @@ class DamageTest {
     /** Matches RocksDB's info log. */
     private static boolean isInfoLog(Path file) {
         return file.getFileName().toString().startsWith("LOG");
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        FileUtils.deleteDirectory(to.toFile());
-        FileUtils.copyDirectory(from.toFile(), to.toFile());
     }
 
     @Test
@@ -204,7 +216,7 @@ class DamageTest {
         write(5, 10);
         Path file = raft().resolve(name);
         byte[] content = Files.readAllBytes(file);
-        for (int length : new int[] {0, content.length / 2}) {
+        for (int length : new int[] {0, content.length / 3}) {
             Files.write(file, Arrays.copyOf(content, length));
             assertThatThrownBy(this::countKeys)
                     .isInstanceOf(ConsensusStartException.class)

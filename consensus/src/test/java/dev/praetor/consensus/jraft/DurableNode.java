@@ -19,7 +19,7 @@ import org.awaitility.Awaitility;
 /** A durable single-member cluster for tests. It takes a snapshot every few hundred entries. */
 final class DurableNode implements AutoCloseable {
 
-    private static final CommitListener NO_OP_LISTENER = new CommitListener() {
+    static final CommitListener NO_OP_LISTENER = new CommitListener() {
         @Override
         public void committed(StateSnapshot snapshot, ChangeSet changes) {}
 

@@ -8,7 +8,6 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.Commands;
-import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
@@ -22,12 +21,12 @@ import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryDecision;
 import dev.praetor.model.request.RestoreRequest;
-import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.kv.GetKey;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,14 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Recovers running members from lost quorum. */
 @Tag("slow")
 class OnlineRecoveryTest {
-    private static final CommitListener NO_OP_LISTENER = new CommitListener() {
-        @Override
-        public void committed(StateSnapshot snapshot, ChangeSet changes) {}
-
-        @Override
-        public void replaced(StateSnapshot snapshot) {}
-    };
-
     @TempDir
     Path directory;
 
@@ -83,7 +74,7 @@ class OnlineRecoveryTest {
         JRaftConsensus node = JRaftConsensus.start(
                 settings,
                 new StateMachine(),
-                NO_OP_LISTENER,
+                DurableNode.NO_OP_LISTENER,
                 transport,
                 other -> other,
                 timers,
@@ -264,7 +255,8 @@ class OnlineRecoveryTest {
     }
 
     @Test
-    void aSurvivorVotesOnlyWithTheNewConfiguration() {
+    void aSurvivorVotesOnlyWithTheNewConfiguration() throws IOException {
+        Files.createDirectories(raftDirectory("b"));
         AtomicInteger snapshotIndex = new AtomicInteger(7);
         JRaftSettings settings = JRaftSettings.of(new Member("b", "b", true), List.of(), raftDirectory("b"), 1);
         FatalErrorHandler fatal = (message, _) -> fatalErrors.add(message);

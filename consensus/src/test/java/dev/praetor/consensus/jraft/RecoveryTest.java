@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.Commands;
-import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.Member;
@@ -15,8 +14,6 @@ import dev.praetor.consensus.RaftObserver;
 import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.jraft.rpc.InProcessTransport;
 import dev.praetor.model.request.RestoreRequest;
-import dev.praetor.state.ChangeSet;
-import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.kv.GetKey;
 import dev.praetor.state.machine.StateMachine;
 import java.io.IOException;
@@ -36,14 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests recovery from quorum loss with {@code raft/peers.json}. The messages match Consul 1.21.4. */
 @Tag("slow")
 class RecoveryTest {
-
-    private static final CommitListener NO_OP_LISTENER = new CommitListener() {
-        @Override
-        public void committed(StateSnapshot snapshot, ChangeSet changes) {}
-
-        @Override
-        public void replaced(StateSnapshot snapshot) {}
-    };
 
     @TempDir
     Path directory;
@@ -70,7 +59,7 @@ class RecoveryTest {
                         directory.resolve(id).resolve("consensus"),
                         1),
                 new StateMachine(),
-                NO_OP_LISTENER,
+                DurableNode.NO_OP_LISTENER,
                 transport,
                 other -> other + ":8300",
                 timers,
@@ -275,11 +264,14 @@ class RecoveryTest {
         }
         Files.delete(file);
 
-        assertThatThrownBy(() -> start("a"))
-                .isInstanceOf(ConsensusStartException.class)
-                .hasMessageContaining(file + ": the file is missing")
-                .hasMessageContaining("copy it from another server");
+        JRaftConsensus damaged = start("a");
+        assertThat(damaged.storage().damage()).contains(file + ": the file is missing");
         assertThat(file).doesNotExist();
+
+        start("b");
+        start("c");
+        await().until(() -> damaged.storage().isIntact());
+        assertThat(file).hasSameTextualContentAs(directory.resolve("b/consensus/cluster"));
     }
 
     @Test
