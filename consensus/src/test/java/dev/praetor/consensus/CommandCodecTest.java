@@ -8,6 +8,7 @@ import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.system.SystemStateModule;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +27,8 @@ class CommandCodecTest {
             assertThat(encoded[0] < 0)
                     .as("the first release may pass over it")
                     .isEqualTo(command.type() == MessageType.SYSTEM_METADATA
-                            || command.type() == MessageType.FEDERATION_STATE);
+                            || command.type() == MessageType.FEDERATION_STATE
+                            || command.type() == SystemStateModule.CHECKPOINT);
             assertThat(CommandCodec.decode(StateModules.SCHEMA, encoded)).isEqualTo(command);
         }
     }

@@ -77,6 +77,7 @@ import dev.praetor.model.peering.SecretsWriteCodec;
 import dev.praetor.model.peering.TrustBundleWriteCodec;
 import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.PreparedQueryRequest;
+import dev.praetor.model.replicas.Checkpoint;
 import dev.praetor.model.request.DeregisterRequestBuilder;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RestoreRequest;
@@ -104,6 +105,7 @@ import dev.praetor.state.migration.ReplayStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.settings.SettingsStateModule;
+import dev.praetor.state.system.SystemStateModule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -232,6 +234,7 @@ public final class Commands {
                         MessageType.SYSTEM_METADATA,
                         new SystemMetadataRequest(
                                 "dc1", "upsert", new SystemMetadataEntry("fact", "value", new RaftIndex(0, 0)), write)),
+                new Command(SystemStateModule.CHECKPOINT, new Checkpoint("id", "salt")),
                 new Command(MessageType.RESTORE, new RestoreRequest("b0a1", RestoreRequest.PART, 7, Bytes.of("data"))));
     }
 

@@ -43,6 +43,7 @@ public final class AllMethods {
                     ProbeMethods.class,
                     QueryMethods.class,
                     RecoveryMethods.class,
+                    ReplicaMethods.class,
                     SessionMethods.class,
                     SettingsMethods.class,
                     SidecarMethods.class,

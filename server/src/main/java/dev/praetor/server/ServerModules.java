@@ -38,6 +38,7 @@ import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.probe.ProbeModule;
 import dev.praetor.server.recovery.RecoveryModule;
+import dev.praetor.server.replicas.ReplicaModule;
 import dev.praetor.server.settings.ServerSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,6 +56,7 @@ final class ServerModules {
     final HistoryModule history;
     final ProbeModule probes;
     final PeeringModule peering;
+    final ReplicaModule replicas;
 
     /** All modules, in the order in which their leader tasks start. */
     final List<ServerModule> all;
@@ -65,6 +67,7 @@ final class ServerModules {
         history = new HistoryModule(settings, tools);
         probes = new ProbeModule(agentless, tools.clock(), tools.timers());
         peering = new PeeringModule(extensions.peeringEnabled(), extensions.peerStreams());
+        replicas = new ReplicaModule(tools);
         GatewayModule gateways = new GatewayModule();
         Path raftDirectory = ConsensusFactories.directory(settings);
         all = List.of(
@@ -103,6 +106,7 @@ final class ServerModules {
                 new PraetorModule(tools.clock(), tools.timers(), raftDirectory, agentless, probes::serverOf),
                 new QueryModule(),
                 new RecoveryModule(raftDirectory, backups, clusterSettings, extensions.relay() != null),
+                replicas,
                 new SidecarModule(),
                 gateways,
                 new StatusModule(),

@@ -96,6 +96,7 @@ public final class ServerNode implements AutoCloseable {
                 tools.random());
         CommitListeners listeners = createListeners(tools, extensions);
         StateMachine machine = new StateMachine(FIRST_INDEX_OFFSET, failure -> Tasks.failed("fsm_apply", failure));
+        machine.observeCheckpoints(builtIn.replicas.checkpoints());
         Consensus raft = startRaft(factory, machine, listeners);
         writes = WriteChain.over(raft, machine.schema(), history().journal(), settings, tools, extensions);
         // Raft publishes to the watches and they read from Raft, so one of the two has to be linked afterward.

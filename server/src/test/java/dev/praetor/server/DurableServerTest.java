@@ -51,7 +51,8 @@ class DurableServerTest {
             ServerTimings.DEFAULT.tombstoneTtl(),
             ServerTimings.DEFAULT.tombstoneGranularity(),
             Duration.ofMillis(10),
-            ServerTimings.DEFAULT.certificateExpiry());
+            ServerTimings.DEFAULT.certificateExpiry(),
+            ServerTimings.DEFAULT.replicaCheck());
 
     private final SleepingTimers timers = new SleepingTimers("test-timers");
 

@@ -2,13 +2,19 @@ package dev.praetor.server;
 
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.consensus.CommitListener;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.local.LocalCluster;
+import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.members.ServerRule;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.machine.StateMachine;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +49,10 @@ public final class TestCluster implements AutoCloseable {
     /** Whether every server's port reports a backlog of TLS handshakes. */
     public boolean handshakeBacklog;
 
+    /** The reason of each member that has requested a repair, by ID. An in-memory member keeps running. */
+    public final Map<String, String> repairs = new HashMap<>();
+
+    private final Map<String, StateMachine> machines = new HashMap<>();
     private final Map<String, List<Runnable>> delayed = new HashMap<>();
 
     final RunToCompletion executor = new RunToCompletion();
@@ -101,6 +111,22 @@ public final class TestCluster implements AutoCloseable {
     /** Makes a member accept RPCs without ever responding. */
     public void freeze(int number) {
         calls.frozen.add(port(id(number)));
+    }
+
+    /** Applies a command on one member only, as a bug would. */
+    public void diverge(int number, Command command) {
+        StateMachine machine = machines.get(id(number));
+        machine.apply(machine.snapshot().index() - machine.snapshot().offset(), command);
+    }
+
+    Consensus startRaft(String id, StateMachine machine, CommitListener listener) {
+        machines.put(id, machine);
+        return new ForwardingConsensus(LocalConsensus.start(id, consensus, machine, listener, applyExecutor(id))) {
+            @Override
+            public void repair(String reason) {
+                repairs.put(id, reason);
+            }
+        };
     }
 
     Executor applyExecutor(String id) {

@@ -6,7 +6,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
@@ -99,8 +98,7 @@ public final class TestServer implements AutoCloseable {
                         LeaderObserver.NONE,
                         cluster.links(),
                         new ExpiryClock(clock)),
-                (machine, listener) ->
-                        LocalConsensus.start(id, cluster.consensus, machine, listener, cluster.applyExecutor(id)),
+                (machine, listener) -> cluster.startRaft(id, machine, listener),
                 cluster.release.extensions());
     }
 

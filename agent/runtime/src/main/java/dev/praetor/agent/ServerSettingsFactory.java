@@ -76,7 +76,8 @@ final class ServerSettingsFactory {
                         ServerTimings.DEFAULT.tombstoneTtl(),
                         ServerTimings.DEFAULT.tombstoneGranularity(),
                         config.node().devMode() ? DEV_COORDINATE_PERIOD : ServerTimings.DEFAULT.coordinatePeriod(),
-                        CertificateExpiryMonitor.thresholds(config)),
+                        CertificateExpiryMonitor.thresholds(config),
+                        config.get(ServerKeys.REPLICA_CHECK_INTERVAL)),
                 new WatchSettings(
                         config.queryTimes(),
                         WatchSettings.DEFAULT.encodedBytes(),

@@ -61,6 +61,7 @@ public enum HeapShare {
     IMPORTED_SERVICE(Kind.OPERATION, 4, 0, 48, "a service imported from a peer"),
     IMPORTED_PEER(Kind.OPERATION, 4, 0, 256, "all services imported from a peer, which are part of the state"),
     CONSUL_LOG(Kind.OPERATION, 16, 8, 0, "the entries of Consul's Raft log that a takeover has not replayed yet"),
+    REPLICA_CHECK(Kind.OPERATION, 8, "the overwritten and deleted rows that a replica check keeps in memory"),
     SNAPSHOT_INSTALL(Kind.OPERATION, 3, "the free heap needed to serve reads while a Raft snapshot loads"),
 
     RAFT_BLOCK_CACHE(Kind.NATIVE, 64, 0, 4, "the Raft log's block cache"),

@@ -20,6 +20,7 @@ import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.settings.SettingsStateModule;
+import dev.praetor.state.system.SystemStateModule;
 import java.util.Set;
 
 /** The commands that a full store accepts without measuring them. Every other command is subject to the quota. Pure. */
@@ -32,6 +33,7 @@ final class QuotaExemptions {
             MessageType.COORDINATES,
             MessageType.AUTOPILOT,
             MessageType.SYSTEM_METADATA,
+            SystemStateModule.CHECKPOINT,
             MessageType.ACL_BOOTSTRAP,
             MessageType.ACL_AUTH_METHOD_DELETE,
             KeyTtlCommands.EXPIRE_KEYS,

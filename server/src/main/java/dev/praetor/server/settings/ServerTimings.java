@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param tombstoneGranularity the precision of that TTL (30 s); larger steps mean fewer writes
  * @param coordinatePeriod how long network coordinates are batched before being written (5 s; 100 ms for dev agents)
  * @param certificateExpiry when to log the mesh CA's certificates before they expire ({@code telemetry.certificate})
+ * @param replicaCheck how often the servers compare their states ({@code replica_check_interval}); zero for never
  */
 public record ServerTimings(
         Duration rpcHold,
@@ -25,7 +26,8 @@ public record ServerTimings(
         Duration tombstoneTtl,
         Duration tombstoneGranularity,
         Duration coordinatePeriod,
-        ExpiryThresholds certificateExpiry) {
+        ExpiryThresholds certificateExpiry,
+        Duration replicaCheck) {
 
     public static final ServerTimings DEFAULT = new ServerTimings(
             Duration.ofSeconds(7),
@@ -35,5 +37,6 @@ public record ServerTimings(
             Duration.ofMinutes(15),
             Duration.ofSeconds(30),
             Duration.ofSeconds(5),
-            ExpiryThresholds.DEFAULT);
+            ExpiryThresholds.DEFAULT,
+            Duration.ofHours(1));
 }

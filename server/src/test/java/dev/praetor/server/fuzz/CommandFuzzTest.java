@@ -30,6 +30,7 @@ import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.migration.ReplayStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.RestoreSteps;
+import dev.praetor.state.system.SystemStateModule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -77,6 +78,8 @@ final class CommandFuzzTest {
         }
         // This command only takes an index.
         effective.add(CaStateModule.CONNECT_CA_LEAF);
+        // This one must change nothing.
+        assertThat(effective.add(SystemStateModule.CHECKPOINT)).isTrue();
         // Only a standby applies this one. RecordedLogTest fuzzes it there.
         effective.add(ReplayStateModule.REPLAY);
         assertThat(effective)

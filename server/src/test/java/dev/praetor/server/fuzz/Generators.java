@@ -99,6 +99,7 @@ import dev.praetor.model.query.PreparedQueryRequest;
 import dev.praetor.model.query.QueryTemplateOptions;
 import dev.praetor.model.query.ServiceQueryBuilder;
 import dev.praetor.model.removal.RemoveRequest;
+import dev.praetor.model.replicas.Checkpoint;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RestoreRequest;
@@ -316,6 +317,7 @@ final class Generators {
                                 TOKEN),
                         CatalogMethods.REMOVE,
                         new RemoveRequest("dc1", node(), name(), true, TOKEN));
+            case "CHECKPOINT" -> new Input(new Checkpoint(name(), name()), null);
             case "MIGRATION" ->
                 new Input(new MigrationUpdate(MigrationRecord.INITIAL, random.nextInt(3), random.nextBoolean()), null);
             case "REPLAY" -> new Input(ReplayRequest.start(random.nextInt(3), new ReplayPosition(1, 121)), null);

@@ -36,6 +36,7 @@ import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import dev.praetor.state.snapshot.RestoreSteps;
+import dev.praetor.state.snapshot.StateHasher;
 import dev.praetor.state.snapshot.StateStreamWriter;
 import dev.praetor.state.table.Table;
 import java.io.ByteArrayInputStream;
@@ -214,6 +215,7 @@ final class ReplicatedServer implements AutoCloseable {
             fail("the snapshots of the replicas differ");
         }
         follower.restore(InternalSnapshot.read(StateModules.SCHEMA, new ByteArrayInputStream(snapshot)));
+        assertThat(StateHasher.hash(follower.snapshot(), "salt")).isEqualTo(StateHasher.hash(expected, "salt"));
     }
 
     private <R> void compareRows(Table<R> table, StateSnapshot expected) {

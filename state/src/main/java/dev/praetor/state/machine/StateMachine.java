@@ -3,6 +3,7 @@ package dev.praetor.state.machine;
 import dev.praetor.base.task.DeepStack;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.ReplayRequest;
+import dev.praetor.model.replicas.Checkpoint;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Applied;
@@ -43,6 +44,7 @@ public final class StateMachine {
     private final Schema schema;
     private final Consumer<CommandFailedException> failures;
 
+    private CheckpointObserver observer = (_, _, _) -> {};
     private Transaction transaction;
     private @Unsigned long index;
     private @Unsigned long offset;
@@ -99,6 +101,11 @@ public final class StateMachine {
         published = checkpoint;
     }
 
+    /** Sets the only observer. Call it before the apply thread starts. */
+    public void observeCheckpoints(CheckpointObserver newObserver) {
+        observer = newObserver;
+    }
+
     public Schema schema() {
         return schema;
     }
@@ -113,6 +120,10 @@ public final class StateMachine {
     public Applied apply(long raftIndex, Command command) {
         if (command.request() instanceof RestoreRequest request) {
             return restore(raftIndex, request);
+        }
+        if (command.request() instanceof Checkpoint request) {
+            observer.reached(raftIndex, request, snapshot());
+            return new Applied(null, ChangeSet.EMPTY);
         }
         Applied applied;
         try {

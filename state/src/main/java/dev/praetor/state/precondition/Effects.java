@@ -41,6 +41,7 @@ import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.query.QueryTables;
+import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,7 @@ public final class Effects {
             MessageType.COORDINATES,
             MessageType.TOMBSTONE,
             MessageType.SYSTEM_METADATA,
+            SystemStateModule.CHECKPOINT,
             MessageType.FEDERATION_STATE,
             CaStateModule.CONNECT_CA,
             CaStateModule.CONNECT_CA_LEAF,

@@ -3,6 +3,7 @@ package dev.praetor.state.system;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.operator.SystemMetadataRequestCodec;
+import dev.praetor.model.replicas.CheckpointCodec;
 import dev.praetor.model.request.RestoreRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.kept.KeptTables;
@@ -40,9 +41,17 @@ public final class SystemStateModule {
             SystemStateModule::rejectRestore,
             "raft.fsm.restore");
 
+    /**
+     * Marks the state that the servers compare. Returns nothing. It changes nothing, not even the state's index, so
+     * releases before 0.6.0 can skip it and it needs no gated feature.
+     */
+    public static final CommandType CHECKPOINT = CommandType.of(
+                    "CHECKPOINT", 107, Feature.BASELINE, CheckpointCodec.INSTANCE, (_, _) -> null, "fsm.checkpoint")
+            .asIgnorable();
+
     public static final StateModule MODULE = new StateModule(
             List.of(TableDescriptor.internal(SystemTables.COUNTERS), TableDescriptor.internal(KeptTables.KEPT)),
-            List.of(SYSTEM_METADATA, RESTORE));
+            List.of(SYSTEM_METADATA, RESTORE, CHECKPOINT));
 
     private SystemStateModule() {}
 

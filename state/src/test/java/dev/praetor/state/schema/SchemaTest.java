@@ -8,6 +8,7 @@ import dev.praetor.model.kv.KVSRequestCodec;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.format.RecordType;
+import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Table;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,8 @@ class SchemaTest {
                         "config-entries");
         assertThat(SCHEMA.commands())
                 .filteredOn(command -> !command.feature().isGated())
+                // Released servers skip this one, and StateHasherTest shows that it changes nothing.
+                .filteredOn(command -> command != SystemStateModule.CHECKPOINT)
                 .extracting(CommandType::number)
                 .containsExactly(0, 1, 2, 3, 5, 6, 7, 8, 9, 11, 17, 18, 19, 20, 22, 23, 24, 25, 26, 27, 28, 30, 31, 63);
     }

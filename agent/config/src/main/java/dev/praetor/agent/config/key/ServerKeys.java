@@ -40,6 +40,13 @@ public final class ServerKeys {
     public static final Key<Duration> SESSION_TTL_MIN = KEYS.duration("session_ttl_min", ofSeconds(10), "SessionTTLMin")
             .nonPositive(NonPositive.ZERO)
             .doc("Shortest TTL that a session may have.");
+    public static final Key<Duration> REPLICA_CHECK_INTERVAL = KEYS.duration(
+                    "replica_check_interval", Duration.ofHours(1))
+            .scope(Scope.LOCAL)
+            .nonPositive(NonPositive.ONLY_ZERO)
+            .inDev(Duration.ZERO)
+            .doc("Interval between [comparisons of the servers' states](../replica-check.md)"
+                    + " while this server leads. 0 turns the automatic" + " ones off.");
     public static final Key<Integer> RAFT_MULTIPLIER = RELOADABLE
             .integer("performance.raft_multiplier", 5)
             .inDev(1)

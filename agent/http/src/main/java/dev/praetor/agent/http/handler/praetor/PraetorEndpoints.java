@@ -14,6 +14,7 @@ import dev.praetor.model.explain.ListingExplanation;
 import dev.praetor.model.recovery.RecoveryConfirmation;
 import dev.praetor.model.recovery.RecoveryPlan;
 import dev.praetor.model.recovery.RecoveryResult;
+import dev.praetor.model.replicas.ReplicaReport;
 import dev.praetor.model.search.SearchResult;
 import java.util.Map;
 
@@ -50,6 +51,14 @@ public final class PraetorEndpoints {
                 .body(RecoveryConfirmation.class)
                 .returns(RecoveryResult.class)
                 .handler(new Recover(calls));
+        routes.get("/v1/praetor/replicas", "Read the last comparison of the servers' states")
+                .query(DATACENTER, "stale")
+                .returns(ReplicaReport.class)
+                .handler(new Replicas(calls));
+        routes.put("/v1/praetor/replicas", "Compare the servers' states")
+                .query(DATACENTER)
+                .returns(ReplicaReport.class)
+                .handler(new Replicas(calls));
         new MigrationRoutes(calls).register(routes);
         routes.get("/v1/praetor/search", "Search keys, values, the catalog and sessions")
                 .requiredQuery("q=TEXT")

@@ -1,0 +1,131 @@
+package dev.praetor.server.replicas;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.consensus.Member;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.replicas.HashRequest;
+import dev.praetor.model.replicas.HashResponse;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.ReplicaMethods;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.module.ServerContext;
+import dev.praetor.server.route.PeerClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Requests hashes from the servers of the Raft configuration, including this one. Thread-safe. */
+final class Peers {
+    static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    /** How long a server may take to reach the checkpoint, or stay silent while it hashes. */
+    static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+
+    private final ServerContext context;
+    private final Function<String, HashResponse> local;
+    private final @Nullable PeerClient client;
+
+    /** @param local returns this server's response for a checkpoint ID */
+    Peers(ServerContext context, Function<String, HashResponse> local) {
+        this.context = context;
+        this.local = local;
+        ServerLinks links = context.tools().links();
+        client = links == null ? null : new PeerClient(links.calls());
+    }
+
+    /** Sends one request to each server. Never fails. */
+    Reply<List<Replica>> survey(String checkpoint) {
+        return fromAll(id -> fetch(id, checkpoint));
+    }
+
+    /** Polls each server until it has its hashes or is given up. Never fails. */
+    Reply<List<Replica>> collect(String checkpoint) {
+        return fromAll(id -> {
+            Poll poll = new Poll(id, checkpoint);
+            poll.send();
+            return poll.result;
+        });
+    }
+
+    <Q, R> Reply<R> call(String id, Method<Q, R> method, Q request, Duration timeout) {
+        ServerLinks links = context.tools().links();
+        ServerAddress address = links == null ? null : links.servers().server(id);
+        return address == null || client == null
+                ? Reply.failed(new IllegalStateException("server address is unknown"))
+                : client.call(address, method, request, timeout);
+    }
+
+    private Reply<List<Replica>> fromAll(Function<String, Reply<HashResponse>> request) {
+        Reply<List<Replica>> all = Reply.of(new ArrayList<>());
+        for (Member member : context.consensus().members()) {
+            String node = context.nodeNames().apply(member.id());
+            Reply<HashResponse> sent = request.apply(member.id());
+            all = all.then(replicas -> sent.map(response -> {
+                replicas.add(new Replica(node, member.voter(), response));
+                return replicas;
+            }));
+        }
+        return all;
+    }
+
+    private Reply<HashResponse> fetch(String id, String checkpoint) {
+        if (id.equals(context.settings().nodeId())) {
+            return Reply.of(local.apply(checkpoint));
+        }
+        return call(id, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT)
+                .map(response ->
+                        response.id().equals(id) ? response : HashResponse.failed(id, "another server has its address"))
+                .otherwise(cause -> Reply.of(HashResponse.failed(
+                        id,
+                        ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD
+                                ? "it runs a release before 0.6.0"
+                                : "it did not respond: " + cause.getMessage())));
+    }
+
+    /** The requests to one server. Owned by the callback of the only request in flight. */
+    private final class Poll {
+        private final PendingReply<HashResponse> result = new PendingReply<>();
+        private final String id;
+        private final String checkpoint;
+        private final long startNanos = context.clock().nanoTime();
+        private long progressNanos = startNanos;
+        private boolean hashing;
+
+        Poll(String id, String checkpoint) {
+            this.id = id;
+            this.checkpoint = checkpoint;
+        }
+
+        void send() {
+            fetch(id, checkpoint).whenDone(outcome -> {
+                if (outcome instanceof Outcome.Success<HashResponse>(HashResponse response) && shouldRepeat(response)) {
+                    context.timers()
+                            .schedule(
+                                    POLL_INTERVAL,
+                                    () -> context.tools().leaderExecutor().execute(this::send));
+                } else {
+                    result.complete(outcome);
+                }
+            });
+        }
+
+        private boolean shouldRepeat(HashResponse response) {
+            long now = context.clock().nanoTime();
+            if (!response.reached()) {
+                return (hashing || response.error().isEmpty()) && now - progressNanos < PATIENCE.toNanos();
+            }
+            hashing = true;
+            progressNanos = now;
+            return response.hashes() == null
+                    && response.error().isEmpty()
+                    && now - startNanos < HashJob.TIMEOUT.plus(PATIENCE).toNanos();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.praetor.state.snapshot;
+
+import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.table.Table;
+import dev.praetor.state.table.TableVersion;
+import dev.praetor.state.tree.Cursor;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes a salted SHA-256 hash of each table's rows, in the encoding of {@link InternalSnapshot}. It works in steps,
+ * and releases each table once it is hashed. Not thread-safe.
+ *
+ * <p>The hashes omit the index of the last command and of each table's last change. Those can depend on the release
+ * that applied an entry, and the next write overwrites them. A restore in progress counts only once it is committed.
+ */
+public final class StateHasher {
+    /** The name under which the index offset and floor are hashed. */
+    public static final String INDEXES = "index-offset";
+
+    private final String salt;
+    private final MessageDigest digest;
+    private final Deque<Scan<?>> remaining = new ArrayDeque<>();
+    private final Map<String, String> hashes = new TreeMap<>();
+
+    private record Scan<R>(Table<R> table, Cursor<R> cursor) {
+        static <R> Scan<R> of(TableVersion<R> version) {
+            return new Scan<>(version.table(), version.rows().prefix(new byte[0]));
+        }
+
+        boolean writeNext(MsgpackWriter out) {
+            if (!cursor.next()) {
+                return false;
+            }
+            table.codec().write(cursor.value(), out);
+            return true;
+        }
+    }
+
+    public StateHasher(StateSnapshot state, String salt) {
+        this.salt = salt;
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException cause) {
+            throw new IllegalStateException("every JDK has SHA-256", cause);
+        }
+        state.tables().forEach(table -> remaining.add(Scan.of(table)));
+        digest.update(ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(state.offset())
+                .putLong(state.floor())
+                .array());
+        finish(INDEXES);
+    }
+
+    /** Hashes a whole state at once. */
+    public static Map<String, String> hash(StateSnapshot state, String salt) {
+        return Objects.requireNonNull(new StateHasher(state, salt).step(Long.MAX_VALUE));
+    }
+
+    /**
+     * Hashes rows until their encodings add up to {@code bytes}.
+     *
+     * @return the hashes by table name, or null if rows remain
+     */
+    public @Nullable Map<String, String> step(long bytes) {
+        long hashed = 0;
+        while (!remaining.isEmpty() && hashed < bytes) {
+            MsgpackWriter row = new MsgpackWriter();
+            if (remaining.getFirst().writeNext(row)) {
+                digest.update(row.toByteArray());
+                hashed += row.length();
+            } else {
+                finish(remaining.removeFirst().table().name());
+            }
+        }
+        return remaining.isEmpty() ? Collections.unmodifiableMap(hashes) : null;
+    }
+
+    /** Includes the name, because equal hashes would show which tables are empty. */
+    private void finish(String name) {
+        hashes.put(name, HexFormat.of().formatHex(digest.digest((name + salt).getBytes(StandardCharsets.UTF_8))));
+    }
+}
