@@ -47,6 +47,14 @@ groups:
           summary: "The servers of {{ $labels.job }} belong to {{ $value }} Raft clusters"
           description: See "Servers belong to different Raft clusters" in troubleshooting.md.
 
+      - alert: PraetorReplicaDiffers
+        expr: max by (job, server, table) (consul_praetor_replica_differs) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The table {{ $labels.table }} on {{ $labels.server }} differed from other servers"
+          description: Run "praetor operator raft verify" to see whether it was repaired, and see replica-check.md.
+
       - alert: PraetorServerUnhealthy
         expr: max by (job) (consul_autopilot_healthy and on (job, instance) consul_server_isLeader == 1) == 0
         for: 2m

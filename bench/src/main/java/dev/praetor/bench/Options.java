@@ -49,7 +49,7 @@ record Options(
           SUBJECT        an executable that accepts Consul's agent flags, or the host:port of a running agent
           -scenarios=A,B run only these scenarios (default all)
                          production load, only if named: production for both production/small and production/large,
-                           production-dns, production-clients, production-endurance
+                           production-dns, production-clients, production-endurance, production-replicas
                          takeover, only if named, with Praetor and then Consul as the subjects: migration for all of
                            migration/1mb, migration/100mb and migration/500mb, or any other migration/Nmb
                          any subject: kv-get, kv-put, kv-list-1000, health-service-10, dns-srv-3, dnsperf-srv-3,

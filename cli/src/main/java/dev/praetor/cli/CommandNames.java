@@ -123,6 +123,7 @@ final class CommandNames {
         {"operator raft recover", "Recovers from lost quorum"},
         {"operator raft remove-peer", "Removes a server from the Raft peer set"},
         {"operator raft transfer-leader", "Transfers leadership to another server"},
+        {"operator raft verify", "Compares the servers' states"},
         {"operator usage", "Reports catalog usage"},
         {"operator usage instances", "Counts services, instances and nodes"},
         {"peering", "Connects this cluster to other clusters"},
@@ -171,6 +172,7 @@ final class CommandNames {
             "connect proxies",
             "operator feature",
             "operator raft recover",
+            "operator raft verify",
             "snapshot agent",
             "tls ca export",
             "tls ca rotate");

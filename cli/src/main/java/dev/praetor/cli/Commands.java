@@ -74,6 +74,7 @@ import dev.praetor.cli.command.operator.RaftListPeersCommand;
 import dev.praetor.cli.command.operator.RaftRecoverCommand;
 import dev.praetor.cli.command.operator.RaftRemovePeerCommand;
 import dev.praetor.cli.command.operator.RaftTransferLeaderCommand;
+import dev.praetor.cli.command.operator.RaftVerifyCommand;
 import dev.praetor.cli.command.operator.UsageInstancesCommand;
 import dev.praetor.cli.command.peering.PeeringCommands;
 import dev.praetor.cli.command.services.ServicesDeregisterCommand;
@@ -279,6 +280,7 @@ final class Commands {
                 """, subcommandHelp("operator raft"));
             case "operator raft list-peers" -> new RaftListPeersCommand();
             case "operator raft recover" -> new RaftRecoverCommand();
+            case "operator raft verify" -> new RaftVerifyCommand();
             case "operator raft remove-peer" -> new RaftRemovePeerCommand();
             case "operator raft transfer-leader" -> new RaftTransferLeaderCommand();
             case "operator usage" -> new GroupCommand("""

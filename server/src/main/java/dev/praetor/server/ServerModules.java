@@ -105,7 +105,8 @@ final class ServerModules {
                 peering,
                 new PraetorModule(tools.clock(), tools.timers(), raftDirectory, agentless, probes::serverOf),
                 new QueryModule(),
-                new RecoveryModule(raftDirectory, backups, clusterSettings, extensions.relay() != null),
+                new RecoveryModule(
+                        raftDirectory, backups, clusterSettings, replicas::report, extensions.relay() != null),
                 replicas,
                 new SidecarModule(),
                 gateways,

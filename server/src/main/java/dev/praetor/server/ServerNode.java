@@ -11,6 +11,7 @@ import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.replicas.ReplicaReport;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.protocol.snapshot.SnapshotService;
@@ -309,6 +310,11 @@ public final class ServerNode implements AutoCloseable {
     /** Returns the Raft node, behind the {@link WriteChain}. */
     public CheckedConsensus consensus() {
         return writes.consensus();
+    }
+
+    /** Returns the last comparison of the servers' states, for metrics. */
+    public ReplicaReport replicaReport() {
+        return builtIn.replicas.report();
     }
 
     /** Returns the size and quota of the state, for metrics. */

@@ -3,6 +3,7 @@ package dev.praetor.bench.scenario;
 import dev.praetor.bench.load.Latencies;
 import dev.praetor.bench.load.LoadBalancer;
 import dev.praetor.bench.load.OpenLoop;
+import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.report.Measurement;
 import dev.praetor.bench.subject.MachineTime;
@@ -37,6 +38,10 @@ public enum Production {
      * lower, because six agents would otherwise saturate a small machine, and latency would measure only its queue.
      */
     CLIENTS("production-clients", 500, 0.8),
+    /** The large data set without any replica check. Praetor only. */
+    UNCHECKED("production-replicas/off", 5000, Double.NaN),
+    /** The same with replica checks throughout the measurement. Aborts unless all servers agree. */
+    CHECKED("production-replicas/on", 5000, Double.NaN),
     /** Includes {@link Maintenance}, and fails on any election or failed request. */
     ENDURANCE("production-endurance", 5000, Double.NaN);
 
@@ -127,6 +132,9 @@ public enum Production {
         if (this == ENDURANCE) {
             hcl.addAll(Maintenance.configuration(settings.endurance(), rate(settings) * WRITE_PERCENT / 100));
         }
+        if (this == CHECKED || this == UNCHECKED) {
+            hcl.add("replica_check_interval = \"0s\"");
+        }
         return new Servers.Settings(SERVERS, this == CLIENTS ? CLIENT_AGENTS : 0, true, true, hcl, null);
     }
 
@@ -178,6 +186,9 @@ public enum Production {
             } else {
                 load.sleepUntil(warmUp);
                 CpuSample before = CpuSample.of(cluster);
+                if (this == CHECKED) {
+                    results.add(result("replica check", "s", compareReplicas(cluster, settings.time()), Double.NaN));
+                }
                 load.sleepUntil(warmUp.plus(settings.time()));
                 latencies = load.finish();
                 results.addAll(cpu(before, CpuSample.of(cluster), latencies.count()));
@@ -187,6 +198,23 @@ public enum Production {
             results.add(result("p99.9", "ms", latencies.percentileNanos(0.999) / 1e6, this == CLIENTS ? 1 : 0.5));
         }
         return results;
+    }
+
+    /** Repeats the replica check for at least the given time, and returns its mean duration in seconds. */
+    private static double compareReplicas(Servers cluster, Duration time) throws IOException {
+        long started = System.nanoTime();
+        int checks = 0;
+        try (SimpleClient client = new SimpleClient(cluster.address(), Duration.ofMinutes(6))) {
+            do {
+                String report = client.mustCall(Requests.put("/v1/praetor/replicas", ""))
+                        .body();
+                if (!report.contains("\"Status\":\"equal\"")) {
+                    throw new IOException("the replica check returned " + report);
+                }
+                checks++;
+            } while (System.nanoTime() - started < time.toNanos());
+        }
+        return (System.nanoTime() - started) / 1e9 / checks;
     }
 
     /** Sends a request that depends only on its number, so that every subject gets the same sequence. */

@@ -15,6 +15,7 @@ final class ScenarioCoverageTest {
         List<Problem> declared = Stream.of(
                         DoctorTest.class,
                         SingleServerDoctorTest.class,
+                        ReplicaDoctorTest.class,
                         Class.forName("dev.praetor.interop.migration.DoctorWithConsulTest"))
                 .flatMap(test -> Stream.of(test.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))

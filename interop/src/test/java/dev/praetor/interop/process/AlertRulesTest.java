@@ -69,6 +69,7 @@ final class AlertRulesTest {
         eventually(() -> rules.assertSilent(AlertRules.recurring(List.of(load(), load(), load(), load()), 70)));
 
         slowMachines();
+        differingReplica();
         blockedRegistration();
         frequentElections();
         neglectedServer();
@@ -163,6 +164,14 @@ final class AlertRulesTest {
                 "PraetorFileDescriptorsLow",
                 real,
                 () -> real.with("process_open_fds", series -> 0.9 * real.beside(series, "process_max_fds")));
+    }
+
+    /** {@code ReplicaDoctorTest} shows that a real difference produces this series. */
+    private void differingReplica() {
+        Scrape real = scrape();
+        Map<String, Double> values = new TreeMap<>(real.values());
+        values.put("consul_praetor_replica_differs{job=\"dc1\",instance=\"s1\",server=\"s3\",table=\"kvs\"}", 1.0);
+        assertFires("PraetorReplicaDiffers", real, () -> new Scrape(values, real.counters()));
     }
 
     private void blockedRegistration() throws IOException {

@@ -81,6 +81,12 @@ public record Advice(Situation situation) {
                         : "Repeat this check on a server with the current release of Praetor";
             case VOTERS_DOWN -> "Start " + names + ". If that is impossible, see \"Replacing a server\" in operate.md";
             case TOO_FEW_SERVERS -> addServers();
+            case REPLICA_DIFFERS ->
+                write("Wait for the automatic repair of " + names + "; its log says if none is possible."
+                        + " Then run: praetor operator raft verify");
+            case REPLICAS_DISPUTED ->
+                write("Start any stopped servers, finish any upgrade, and run: praetor operator raft verify. If no"
+                        + " majority agrees, see \"When no majority agrees\" in replica-check.md");
             case VERSIONS_DIFFER -> "Finish the upgrade one server at a time; check each with: praetor version";
             case GOSSIP_ISOLATED ->
                 "Check that this agent and the servers can reach each other's gossip port (8301, TCP and UDP), and"

@@ -31,6 +31,7 @@ public record Finding(
             "clock",
             "disk",
             "store",
+            "replicas",
             "gc",
             "runtime",
             "certificates",

@@ -23,6 +23,9 @@ public enum Problem {
     /** The lost servers, or none if the cluster has gone on without this server. */
     RECOVERY_BLOCKED("leader", "fail"),
     NO_LEADER("leader", "fail"),
+    REPLICAS_DISPUTED("replicas", "fail"),
+    /** The servers. */
+    REPLICA_DIFFERS("replicas", "fail"),
     GOSSIP_ISOLATED("membership", "fail"),
     /** The standbys. */
     STANDBY_MISMATCH("migration", "fail"),

@@ -13,9 +13,11 @@ import dev.praetor.model.doctor.Situation;
 import dev.praetor.model.doctor.Situation.Fact;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.model.replicas.ReplicaReport;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.settings.SettingsReport;
 import dev.praetor.protocol.RecoveryMethods;
+import dev.praetor.protocol.ReplicaMethods;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
@@ -43,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +53,22 @@ import org.jspecify.annotations.Nullable;
 public final class RecoveryModule implements ServerModule {
     private static final Duration DOCTOR_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration SETTINGS_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(1);
 
     private final @Nullable Path directory;
     private final BackupModule backups;
     private final SettingsModule settings;
+    private final Supplier<ReplicaReport> replicas;
     private final boolean migrating;
 
     /** @param directory the Raft directory; {@code null} if the log is in memory */
-    public RecoveryModule(@Nullable Path directory, BackupModule backups, SettingsModule settings, boolean migrating) {
+    public RecoveryModule(
+            @Nullable Path directory,
+            BackupModule backups,
+            SettingsModule settings,
+            Supplier<ReplicaReport> replicas,
+            boolean migrating) {
+        this.replicas = replicas;
         this.settings = settings;
         this.migrating = migrating;
         this.backups = backups;
@@ -152,11 +163,28 @@ public final class RecoveryModule implements ServerModule {
                         ? Reply.of(List.of())
                         : compareSettings(context, servers, survey, request);
         Set<Fact> facts = facts(context);
-        return compared.map(more -> {
-            List<Observation> all =
-                    Stream.concat(observed.stream(), more.stream()).toList();
+        Reply<ReplicaReport> comparison = facts.contains(Fact.CONSUL_IN_CHARGE)
+                ? Reply.of(replicas.get())
+                : lastComparison(context, servers, request);
+        return compared.then(more -> comparison.map(report -> {
+            List<Observation> all = Stream.of(observed, more, ReplicaCheck.of(report))
+                    .flatMap(List::stream)
+                    .toList();
             return new Advice(Situation.of(facts, all, List.of())).findings(all);
-        });
+        }));
+    }
+
+    /** A server forgets its comparisons when a repair restarts it, so one that knows no difference queries the leader. */
+    private Reply<ReplicaReport> lastComparison(
+            ServerContext context, StatusClient servers, DCSpecificRequest request) {
+        ReplicaReport own = replicas.get();
+        String leader = context.consensus().leadership().leaderId();
+        return !own.differences().isEmpty()
+                        || leader.isEmpty()
+                        || leader.equals(context.settings().nodeId())
+                ? Reply.of(own)
+                : servers.call(leader, ReplicaMethods.REPORT, request, REPORT_TIMEOUT)
+                        .otherwise(_ -> Reply.of(own));
     }
 
     private Set<Fact> facts(ServerContext context) {

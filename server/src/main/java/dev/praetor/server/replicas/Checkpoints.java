@@ -21,7 +21,7 @@ final class Checkpoints implements CheckpointObserver, CommitListener {
     private final Executor executor;
     private final long maxRetainedBytes;
     private final Deque<HashJob> jobs = new ConcurrentLinkedDeque<>();
-    private volatile long ignoredUpTo = Long.MAX_VALUE;
+    private volatile boolean open;
 
     Checkpoints(Timers timers, Executor executor, long maxRetainedBytes) {
         this.maxRetainedBytes = maxRetainedBytes;
@@ -29,13 +29,13 @@ final class Checkpoints implements CheckpointObserver, CommitListener {
         this.executor = executor;
     }
 
-    /** Accepts the checkpoints after the log's current end. A replay must not hold old states. */
-    void open(long lastLogIndex) {
-        ignoredUpTo = lastLogIndex;
+    /** Accepts checkpoints from now on. Until the server has started, nobody can request their hashes. */
+    void open() {
+        open = true;
     }
 
     void close() {
-        ignoredUpTo = Long.MAX_VALUE;
+        open = false;
         abort("it is shutting down");
     }
 
@@ -49,7 +49,7 @@ final class Checkpoints implements CheckpointObserver, CommitListener {
 
     @Override
     public void reached(long raftIndex, Checkpoint checkpoint, StateSnapshot state) {
-        if (raftIndex <= ignoredUpTo) {
+        if (!open) {
             return;
         }
         Tasks.run("replica_checkpoint", () -> {

@@ -7,7 +7,6 @@ import dev.praetor.consensus.Member;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.replicas.HashRequest;
 import dev.praetor.model.replicas.HashResponse;
-import dev.praetor.protocol.Method;
 import dev.praetor.protocol.ReplicaMethods;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.cluster.ServerLinks;
@@ -54,12 +53,12 @@ final class Peers {
         });
     }
 
-    <Q, R> Reply<R> call(String id, Method<Q, R> method, Q request, Duration timeout) {
+    private Reply<HashResponse> call(String id, String checkpoint) {
         ServerLinks links = context.tools().links();
         ServerAddress address = links == null ? null : links.servers().server(id);
         return address == null || client == null
                 ? Reply.failed(new IllegalStateException("server address is unknown"))
-                : client.call(address, method, request, timeout);
+                : client.call(address, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT);
     }
 
     private Reply<List<Replica>> fromAll(Function<String, Reply<HashResponse>> request) {
@@ -79,7 +78,7 @@ final class Peers {
         if (id.equals(context.settings().nodeId())) {
             return Reply.of(local.apply(checkpoint));
         }
-        return call(id, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT)
+        return call(id, checkpoint)
                 .map(response ->
                         response.id().equals(id) ? response : HashResponse.failed(id, "another server has its address"))
                 .otherwise(cause -> Reply.of(HashResponse.failed(

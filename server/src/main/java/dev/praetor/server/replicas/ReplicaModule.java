@@ -41,7 +41,7 @@ public final class ReplicaModule implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        checkpoints.open(context.consensus().stats().lastLogIndex());
+        checkpoints.open();
         registry.beforeRaftStops(checkpoints::close);
         Participant participant = new Participant(context, checkpoints, results);
         Initiator initiator = new Initiator(context, checkpoints, participant, results);

@@ -31,7 +31,7 @@ class CheckpointsTest {
     @BeforeEach
     void fill() {
         machine.observeCheckpoints(checkpoints);
-        checkpoints.open(0);
+        checkpoints.open();
         IntStream.range(0, ROWS).forEach(this::write);
     }
 
@@ -51,10 +51,7 @@ class CheckpointsTest {
     }
 
     @Test
-    void hashesNothingInAReplayOrWithoutARequest() {
-        checkpoints.open(index + 1);
-        assertThat(checkpoint()).isNull();
-
+    void replayedCheckpointIsNotHashedBecauseNobodyRequestsIt() {
         HashJob job = checkpoint();
         timers.advance(HashJob.START_TIMEOUT);
         job.start();

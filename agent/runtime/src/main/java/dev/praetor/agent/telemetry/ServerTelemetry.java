@@ -13,6 +13,7 @@ import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.peering.Peering;
+import dev.praetor.model.replicas.ReplicaDifference;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.server.autopilot.AutopilotOverview;
@@ -23,7 +24,9 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.config.FindPolicies;
 import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.peering.PeeringTables;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Server, Raft and state store gauges (metrics.md section 2). Used by the collector thread. */
 public final class ServerTelemetry implements Runnable {
@@ -97,6 +100,7 @@ public final class ServerTelemetry implements Runnable {
         collectPeerings();
         collectAgentless();
         collectPolicies();
+        collectReplicas();
     }
 
     /** Returns the number of live agents without gossip. These gauges appear with the first such agent. */
@@ -120,6 +124,16 @@ public final class ServerTelemetry implements Runnable {
         metrics.gauge("praetor.heartbeat.members", new Label("status", status.text()))
                 .set(count);
         return count;
+    }
+
+    private void collectReplicas() {
+        Map<List<Label>, Double> differing = new HashMap<>();
+        for (ReplicaDifference difference : server.replicaReport().differences()) {
+            for (String table : difference.tables()) {
+                differing.put(List.of(new Label("server", difference.node()), new Label("table", table)), 1.0);
+            }
+        }
+        metrics.gaugeFamily("praetor.replica.differs").replace(differing);
     }
 
     /** These gauges appear once a service has a policy. */

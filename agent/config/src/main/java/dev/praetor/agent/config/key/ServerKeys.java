@@ -43,7 +43,7 @@ public final class ServerKeys {
     public static final Key<Duration> REPLICA_CHECK_INTERVAL = KEYS.duration(
                     "replica_check_interval", Duration.ofHours(1))
             .scope(Scope.LOCAL)
-            .nonPositive(NonPositive.ONLY_ZERO)
+            .nonPositive(NonPositive.ZERO)
             .inDev(Duration.ZERO)
             .doc("Interval between [comparisons of the servers' states](../replica-check.md)"
                     + " while this server leads. 0 turns the automatic" + " ones off.");
