@@ -34,6 +34,7 @@ import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.PermissionRule;
 import dev.praetor.protocol.QueryMethods;
+import dev.praetor.protocol.ReplicaMethods;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.protocol.SidecarMethods;
 import dev.praetor.protocol.auth.AclSettings;
@@ -337,6 +338,10 @@ class PermissionsTableTest {
 
     private <Q, R> String outcome(Method<Q, R> method, Row row, ACLToken token) {
         TestServer.Call<R> call = server.start(method, read(method, row.request(), token.secretId()));
+        if (method.equals(ReplicaMethods.COMPARE)) {
+            // Hashing is paced by timers.
+            server.advance(Duration.ofSeconds(1));
+        }
         if (call.failed()) {
             return call.error().contains("Permission denied") ? call.error() : "";
         }
