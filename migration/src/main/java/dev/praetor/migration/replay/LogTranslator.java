@@ -34,6 +34,7 @@ import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.server.stored.StoredObjects;
 import dev.praetor.state.catalog.CatalogLimits;
+import dev.praetor.state.table.Names;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -202,6 +203,8 @@ final class LogTranslator {
     private FederationStateRequest federation(FederationStateRequest request) throws UntranslatedException {
         requireOperation(request.op().equals(FederationStateRequest.UPSERT)
                 || request.op().equals(FederationStateRequest.DELETE));
+        String datacenter = request.state() == null ? "" : request.state().datacenter();
+        require(datacenter.equals(Names.lower(datacenter)), "an uppercase datacenter name");
         return new FederationStateRequest("", request.op(), request.state(), NO_TOKEN);
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
  */
 public final class ConsulFeatures {
     private static final List<Feature> ALL = List.of(
+            Feature.ID_CASE,
             Feature.MESH,
             Feature.PEERING,
             Feature.PORTS,

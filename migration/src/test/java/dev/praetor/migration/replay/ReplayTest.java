@@ -23,6 +23,7 @@ import dev.praetor.model.catalog.ServiceConnect;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntryCodec;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.kv.DirEntry;
@@ -51,6 +52,7 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.ApplyError;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.history.Recorder;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.kv.KeyTables;
@@ -418,6 +420,42 @@ final class ReplayTest {
                 3,
                 new SessionRequest("", operation, session, new WriteRequest("")),
                 SessionRequestCodec.INSTANCE);
+    }
+
+    @Test
+    void findsASessionInAnyLetterCase() throws IOException {
+        standby.apply(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.ID_CASE));
+        Bytes key = Bytes.of("leader");
+        var lock = new KVSRequest(
+                "", "lock", new DirEntryBuilder().key(key).session("ABC").build(), new WriteRequest(""));
+
+        standby.replay(List.of(
+                register(start + 1, new RegisterRequestBuilder()),
+                apply(start + 2, "create", session("abc").build()),
+                command(start + 3, 2, lock, KVSRequestCodec.INSTANCE)));
+        assertThat(KeyReads.get(standby.state(), key).session()).isEqualTo("ABC");
+
+        standby.replay(List.of(apply(start + 4, "destroy", session("Abc").build())));
+        assertThat(KeyReads.get(standby.state(), key).session()).isEmpty();
+    }
+
+    @Test
+    void stopsAtATokenUpdateThatConsulRejectsForItsLetterCase() throws IOException {
+        standby.apply(MessageType.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.ID_CASE));
+        standby.replay(List.of(setToken(start + 1, "abc")));
+
+        assertThatThrownBy(() -> standby.replay(List.of(setToken(start + 2, "ABC"))))
+                .hasMessageContaining("accessor ID in another letter case");
+    }
+
+    private static LogEntry setToken(long index, String accessor) {
+        ACLToken token =
+                new ACLTokenBuilder().accessorId(accessor).secretId("secret").build();
+        return command(
+                index,
+                17,
+                new ACLTokenBatchSetRequest(List.of(token), false, false, false, false),
+                ACLTokenBatchSetRequestCodec.INSTANCE);
     }
 
     @Test

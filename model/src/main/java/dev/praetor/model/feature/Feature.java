@@ -56,6 +56,12 @@ public record Feature(String name) {
     /** Replaying Consul's log during a takeover, and the additions to the migration record since 0.4.0. */
     public static final Feature MIGRATION_LOG = new Feature("migration-log");
 
+    /** The result of the takeover's final check, in the migration record. */
+    public static final Feature MIGRATION_CHECK = new Feature("migration-check");
+
+    /** Commands that find a session or a coordinate's segment in any letter case. */
+    public static final Feature ID_CASE = new Feature("id-case");
+
     /** Registrations that the cluster owns, and checks that servers run. */
     public static final Feature AGENTLESS = new Feature("agentless");
 

@@ -90,7 +90,7 @@ public final class FeatureGate extends ForwardingConsensus {
 
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
-        Feature feature = isOpen(command.feature()) ? command.type().feature() : command.feature();
+        Feature feature = nextFeature(command);
         if (isOpen(feature)) {
             return raft.apply(command, expectedTerm);
         }
@@ -104,6 +104,17 @@ public final class FeatureGate extends ForwardingConsensus {
             }
         });
         return reply;
+    }
+
+    /** Returns a feature that the command needs, preferring one that is not open yet. */
+    private Feature nextFeature(Command command) {
+        if (!isOpen(command.feature())) {
+            return command.feature();
+        }
+        if (!isOpen(command.type().feature())) {
+            return command.type().feature();
+        }
+        return IdCaseUse.isNeeded(command.request(), raft.snapshot()) ? Feature.ID_CASE : Feature.BASELINE;
     }
 
     /** Returns this server's own features. */

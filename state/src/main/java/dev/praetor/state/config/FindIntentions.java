@@ -56,9 +56,9 @@ public final class FindIntentions {
         return entries(state)
                 .filter(entry -> entry.sources() != null
                         && entry.sources().stream()
-                                .anyMatch(source -> source.legacyId().equalsIgnoreCase(id)))
+                                .anyMatch(source -> source.legacyId().equals(id)))
                 .flatMap(entry -> Intentions.of(entry).stream())
-                .filter(intention -> intention.id().equalsIgnoreCase(id))
+                .filter(intention -> intention.id().equals(id))
                 .findFirst()
                 .orElse(null);
     }

@@ -2,9 +2,12 @@ package dev.praetor.state.coordinate;
 
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.coordinate.CoordinateBatch;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.CommandHandler;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.table.Transaction;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ public final class ApplyCoordinateBatch implements CommandHandler<CoordinateBatc
     public @Nullable Object apply(CoordinateBatch command, Transaction transaction) {
         for (Coordinate coordinate : command.coordinates()) {
             if (CatalogReads.node(transaction, coordinate.node()) != null && isNew(coordinate, transaction)) {
+                removeOtherSpellings(coordinate, transaction);
                 transaction.put(CoordinateTables.COORDINATES, coordinate);
             }
         }
@@ -26,5 +30,12 @@ public final class ApplyCoordinateBatch implements CommandHandler<CoordinateBatc
     private static boolean isNew(Coordinate coordinate, Transaction transaction) {
         return !coordinate.equals(
                 transaction.table(CoordinateTables.COORDINATES).rows().get(CoordinateTables.key(coordinate)));
+    }
+
+    private static void removeOtherSpellings(Coordinate coordinate, Transaction transaction) {
+        List<Coordinate> replaced = CoordinateTables.inOtherCase(transaction, coordinate);
+        if (!replaced.isEmpty() && UsedFeatures.contains(transaction, Feature.ID_CASE)) {
+            replaced.forEach(old -> transaction.remove(CoordinateTables.COORDINATES, CoordinateTables.key(old)));
+        }
     }
 }

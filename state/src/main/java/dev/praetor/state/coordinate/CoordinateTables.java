@@ -5,6 +5,7 @@ import dev.praetor.model.catalog.CoordinateCodec;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Names;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
@@ -42,6 +43,16 @@ public final class CoordinateTables {
     /** Like {@link #of}, but empty for an agent without gossip, which may have a stored one from when it gossiped. */
     public static List<Coordinate> current(StateReader state, String node) {
         return HeartbeatStateModule.contains(state, node) ? List.of() : of(state, node);
+    }
+
+    /** Returns the node's coordinates whose segment differs from this one's only in letter case. */
+    public static List<Coordinate> inOtherCase(StateReader state, Coordinate coordinate) {
+        String segment = coordinate.segment();
+        return segment.isEmpty()
+                ? List.of()
+                : of(state, coordinate.node()).stream()
+                        .filter(stored -> !stored.segment().equals(segment) && Names.same(stored.segment(), segment))
+                        .toList();
     }
 
     /** Removes the coordinates of a node. */

@@ -5,6 +5,7 @@ import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.TableVersion;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,10 @@ public record GetFederationState(String datacenter) implements Query<@Nullable F
     public Indexed<@Nullable FederationState> run(StateSnapshot snapshot) {
         TableVersion<FederationState> states = snapshot.table(FederationTables.STATES);
         FederationState state = states.rows().get(FederationTables.key(datacenter));
+        if (state == null) {
+            // Agents convert their datacenter's name to lowercase.
+            state = states.rows().get(FederationTables.key(Names.lower(datacenter)));
+        }
         return state == null ? snapshot.absent(states.lastChange()) : snapshot.indexed(states.lastChange(), state);
     }
 

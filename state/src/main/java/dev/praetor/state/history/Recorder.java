@@ -18,6 +18,7 @@ import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.table.Change;
+import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Table;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -139,7 +140,7 @@ public final class Recorder {
     private Author authorOf(Edit edit) {
         boolean invalidated = edit.before() instanceof DirEntry before
                 && !before.session().isEmpty()
-                && endedSessions().contains(before.session());
+                && endedSessions().contains(Names.lower(before.session()));
         return invalidated ? author.withCause(Author.SESSION) : author;
     }
 

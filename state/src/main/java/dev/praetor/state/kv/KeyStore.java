@@ -5,7 +5,7 @@ import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.command.CommandRejectedException;
-import dev.praetor.state.session.SessionTables;
+import dev.praetor.state.session.SessionCase;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.Transaction;
 import dev.praetor.state.tree.Cursor;
@@ -50,7 +50,7 @@ public final class KeyStore {
     /** Sets a key and acquires its lock. Returns false if another session holds it. */
     public boolean lock(DirEntry entry) {
         requireSession(entry);
-        if (transaction.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(entry.session())) == null) {
+        if (!SessionCase.exists(transaction, entry.session())) {
             throw new CommandRejectedException("invalid session \"" + entry.session() + "\"");
         }
         DirEntry existing = get(entry.key());

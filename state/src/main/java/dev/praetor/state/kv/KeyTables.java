@@ -30,7 +30,7 @@ public final class KeyTables {
     public static final Index<DirEntry> KEYS_BY_SESSION = KEYS.index(entry -> entry.session()
                     .isEmpty()
             ? null
-            : new KeyBuilder().text(entry.session()).raw(entry.key().array()).build());
+            : new KeyBuilder().name(entry.session()).raw(entry.key().array()).build());
 
     public static final Table<Tombstone> TOMBSTONES = new Table<>(
             1,

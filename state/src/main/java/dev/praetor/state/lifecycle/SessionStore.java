@@ -11,6 +11,7 @@ import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kv.KeyStore;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.query.QueryStore;
+import dev.praetor.state.session.SessionCase;
 import dev.praetor.state.session.SessionCheck;
 import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.table.KeyBuilder;
@@ -102,7 +103,8 @@ public final class SessionStore {
     }
 
     /** Destroys a session, if it exists. Deletes its prepared queries, and releases or deletes its locked keys. */
-    public void destroy(String id) {
+    public void destroy(String requestedId) {
+        String id = SessionCase.resolve(transaction, requestedId);
         Session session = transaction.remove(SessionTables.SESSIONS, SessionTables.sessionKey(id));
         if (session == null) {
             return;
@@ -113,9 +115,12 @@ public final class SessionStore {
         List<DirEntry> held = transaction
                 .table(KeyTables.KEYS)
                 .rows(KeyTables.KEYS_BY_SESSION)
-                .prefix(new KeyBuilder().text(id).build())
+                .prefix(new KeyBuilder().name(id).build())
                 .toList();
         for (DirEntry entry : held) {
+            if (!SessionCase.resolve(transaction, entry.session()).equals(id)) {
+                continue;
+            }
             if (delete) {
                 keys.delete(entry.key());
             } else {

@@ -6,7 +6,7 @@ import dev.praetor.model.query.template.QueryTemplate;
 import dev.praetor.model.query.template.TemplateException;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.state.command.CommandRejectedException;
-import dev.praetor.state.session.SessionTables;
+import dev.praetor.state.session.SessionCase;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.TableEditor;
 import dev.praetor.state.table.Transaction;
@@ -37,9 +37,7 @@ public final class QueryStore {
         }
         TableEditor<PreparedQuery> table = transaction.table(QueryTables.QUERIES);
         requireFreeName(query, table);
-        if (!query.session().isEmpty()
-                && transaction.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(query.session()))
-                        == null) {
+        if (!query.session().isEmpty() && !SessionCase.exists(transaction, query.session())) {
             throw new CommandRejectedException("invalid session \"" + query.session() + "\"");
         }
         if (query.isTemplate()) {
@@ -102,10 +100,12 @@ public final class QueryStore {
         List<PreparedQuery> bound = transaction
                 .table(QueryTables.QUERIES)
                 .rows(QueryTables.QUERIES_BY_SESSION)
-                .prefix(new KeyBuilder().text(session).build())
+                .prefix(new KeyBuilder().name(session).build())
                 .toList();
         for (PreparedQuery query : bound) {
-            delete(query.id());
+            if (SessionCase.resolve(transaction, query.session()).equals(session)) {
+                delete(query.id());
+            }
         }
     }
 }

@@ -33,7 +33,7 @@ public final class QueryTables {
     static final Index<PreparedQuery> QUERIES_BY_SESSION =
             QUERIES.index(query -> query.session().isEmpty()
                     ? null
-                    : new KeyBuilder().text(query.session()).name(query.id()).build());
+                    : new KeyBuilder().name(query.session()).name(query.id()).build());
 
     private QueryTables() {}
 

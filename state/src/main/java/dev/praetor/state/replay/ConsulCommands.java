@@ -1,16 +1,21 @@
 package dev.praetor.state.replay;
 
+import dev.praetor.base.Lists;
+import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.coordinate.CoordinateBatch;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.ReplayedWrite;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.IndexRow;
@@ -112,11 +117,21 @@ final class ConsulCommands {
 
     /** Consul's endpoints check the same rules first, so a rejection here is rare, and Praetor has more rules. */
     private void setTokens(ACLTokenBatchSetRequest request) {
+        if (UsedFeatures.contains(transaction, Feature.ID_CASE)
+                && Lists.orEmpty(request.tokens()).stream().anyMatch(this::respellsAccessor)) {
+            throw new UnknownOutcomeException("ACLTokenSet with an accessor ID in another letter case");
+        }
         try {
             MessageType.ACL_TOKEN_SET.apply(request, transaction);
         } catch (CommandRejectedException rejection) {
             throw new UnknownOutcomeException("ACLTokenSet with a token that Praetor rejects");
         }
+    }
+
+    /** Consul logs such an update and then rejects it, whereas Praetor's leader rejects it before the log. */
+    private boolean respellsAccessor(ACLToken token) {
+        ACLToken stored = transaction.table(AclTables.TOKENS).rows().get(AclTables.key(token.accessorId()));
+        return stored != null && !stored.accessorId().equals(token.accessorId());
     }
 
     /** Praetor does not use the counter, but Consul continues from it after a handback. */

@@ -7,12 +7,17 @@ import dev.praetor.state.interest.Query;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.Marks;
 import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.Names;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
 
-/** One session, null when there is none. */
+/** Reads a session by its ID in any letter case. The result is null if there is none. */
 public record GetSession(Scope scope, String id) implements Query<@Nullable Session> {
+
+    public GetSession {
+        id = Names.lower(id);
+    }
 
     /** Reads the local scope. */
     public GetSession(String id) {
@@ -21,7 +26,7 @@ public record GetSession(Scope scope, String id) implements Query<@Nullable Sess
 
     /** The session with an ID; {@code null} if there is none. */
     public static @Nullable Session find(StateReader state, String id) {
-        return state.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(id));
+        return state.table(SessionTables.SESSIONS).rows().get(SessionTables.sessionKey(Names.lower(id)));
     }
 
     @Override

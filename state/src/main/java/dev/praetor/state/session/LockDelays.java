@@ -5,6 +5,7 @@ import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.session.Session;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.table.Change;
+import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ public final class LockDelays {
             } else if (!ended.isEmpty()
                     && change.before() instanceof DirEntry before
                     && !before.session().isEmpty()) {
-                Duration delay = ended.getOrDefault(before.session(), Duration.ZERO);
+                Duration delay = ended.getOrDefault(Names.lower(before.session()), Duration.ZERO);
                 if (delay.isPositive()) {
                     delays.put(before.key(), delay);
                 }

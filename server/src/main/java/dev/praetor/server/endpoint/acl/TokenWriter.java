@@ -126,6 +126,9 @@ final class TokenWriter {
         if (!token.secretId().isEmpty() && !token.secretId().equals(existing.secretId())) {
             throw new RpcException("Changing a token's SecretID is not permitted");
         }
+        if (!token.accessorId().equals(existing.accessorId())) {
+            throw new RpcException("Failed to apply token write request: The ACL Token AccessorID field is immutable");
+        }
         if (token.local() != existing.local()) {
             throw new RpcException("Cannot toggle local mode of " + token.accessorId());
         }

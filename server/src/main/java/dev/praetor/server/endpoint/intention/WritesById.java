@@ -80,7 +80,7 @@ final class WritesById {
                 current -> IntentionEntryEdits.withSourceReplaced(
                         requireContains(current, submitted.id(), notFoundMessage),
                         existing.destinationName(),
-                        each -> each.legacyId().equalsIgnoreCase(submitted.id()),
+                        each -> each.legacyId().equals(submitted.id()),
                         source));
     }
 
@@ -95,7 +95,7 @@ final class WritesById {
                 permissions,
                 current -> IntentionEntryEdits.withoutSource(
                         requireContains(current, id, notFoundMessage),
-                        each -> each.legacyId().equalsIgnoreCase(id)));
+                        each -> each.legacyId().equals(id)));
     }
 
     private Intention find(String id, String notFoundMessage) {
@@ -145,7 +145,7 @@ final class WritesById {
         if (current == null
                 || current.sources() == null
                 || current.sources().stream()
-                        .noneMatch(source -> source.legacyId().equalsIgnoreCase(id))) {
+                        .noneMatch(source -> source.legacyId().equals(id))) {
             throw new RpcException(notFoundMessage);
         }
         requireLegacyIds(current);

@@ -6,6 +6,7 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.session.Session;
+import dev.praetor.model.session.SessionBuilder;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
@@ -20,6 +21,7 @@ import dev.praetor.state.precondition.CatalogFacts;
 import dev.praetor.state.precondition.Fact;
 import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.session.GetSession;
+import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -82,7 +84,7 @@ public record SessionApply(
     }
 
     private Reply<RpcResponse<String>> destroy(SessionRequest request, Permissions permissions) {
-        String id = request.session().id();
+        String id = Names.lower(request.session().id());
         if (id.isEmpty()) {
             throw new RpcException("Must provide ID");
         }
@@ -90,7 +92,8 @@ public record SessionApply(
         if (existing != null) {
             permissions.require(Resource.SESSION, Access.WRITE, existing.node());
         }
-        return propose(proposals.by(permissions), request, request.session()).map(applied -> {
+        Session target = SessionBuilder.from(request.session()).id(id).build();
+        return propose(proposals.by(permissions), request, target).map(applied -> {
             expiry.forget(id);
             return Responses.unshared("");
         });
