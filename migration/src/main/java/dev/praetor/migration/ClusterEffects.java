@@ -1,5 +1,6 @@
 package dev.praetor.migration;
 
+import com.alipay.sofa.jraft.core.State;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.migration.plan.ConsulView;
 import dev.praetor.migration.plan.Effects;
@@ -11,6 +12,7 @@ import dev.praetor.migration.raft.InstallSnapshot;
 import dev.praetor.migration.raft.LogReceiver;
 import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.migration.raft.RaftServer;
+import dev.praetor.migration.replay.FinalSnapshot;
 import dev.praetor.migration.replay.Replica;
 import dev.praetor.migration.standby.ConsulServers;
 import dev.praetor.migration.standby.Download;
@@ -26,13 +28,17 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.module.ServerContext;
+import dev.praetor.state.StateSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +53,7 @@ final class ClusterEffects implements Effects {
     /** Short, because Consul's leader is waiting, and another voter can respond instead. */
     private static final Duration TERM_TIMEOUT = Duration.ofSeconds(1);
 
+    private final ServerContext context;
     private final LocalCluster cluster;
     private final CopyCheck copyCheck;
     private final ConsulServers consul;
@@ -62,6 +69,9 @@ final class ClusterEffects implements Effects {
 
     private volatile String token = "";
 
+    /** Immutable, so keeping it for the final check adds nothing to the pause. */
+    private volatile @Nullable StateSnapshot stateAtCut;
+
     ClusterEffects(
             ConsulMembership membership,
             Standby standby,
@@ -70,6 +80,7 @@ final class ClusterEffects implements Effects {
             Router router,
             LogReceiver receiver,
             long term) {
+        this.context = context;
         this.cluster = standby.cluster();
         this.copyCheck = new CopyCheck(context);
         this.consul = standby.consul();
@@ -104,6 +115,7 @@ final class ClusterEffects implements Effects {
     /** Forgets the token, and undoes the operation's temporary changes in the background. Idempotent. */
     void finish() {
         token = "";
+        stateAtCut = null;
         log.finish();
         Runnable restore = peers.end();
         if (restore != null) {
@@ -194,6 +206,30 @@ final class ClusterEffects implements Effects {
     }
 
     @Override
+    public Optional<SavedState> saveFinalState(ConsulServerLog server, long cut) throws IOException {
+        Path directory = context.settings().dataDirectory();
+        if (directory == null) {
+            throw new IOException("a dev agent has no data directory");
+        }
+        try (Download download = consul.snapshot(membership.locate(server), token)) {
+            if (download.index() != cut) {
+                return Optional.empty();
+            }
+            Path file = FinalSnapshot.save(directory, cut, download.archive());
+            return Optional.of(new SavedState(context.settings().nodeName(), file.toString()));
+        }
+    }
+
+    @Override
+    public Optional<String> compareFinalState(SavedState saved) throws IOException {
+        StateSnapshot state = stateAtCut;
+        if (state == null) {
+            throw new IOException("the takeover has ended");
+        }
+        return FinalSnapshot.difference(Path.of(saved.path()), state, record().index());
+    }
+
+    @Override
     public State export() throws IOException {
         return cluster.export();
     }
@@ -216,6 +252,9 @@ final class ClusterEffects implements Effects {
 
     @Override
     public void commit(MigrationRecord record) throws IOException {
+        if (record.phase().equals(MigrationRecord.SEALING)) {
+            stateAtCut = context.consensus().snapshot();
+        }
         cluster.commit(term, record);
     }
 

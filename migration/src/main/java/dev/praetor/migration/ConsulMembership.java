@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -155,6 +156,27 @@ final class ConsulMembership {
     /** Returns the warnings of the last preflight, once. */
     List<String> takeWarnings() {
         return warnings.getAndSet(List.of());
+    }
+
+    /** Names the servers that are not voters after a handback. Blocks. */
+    List<String> missingVoters(List<ConsulServerLog> unsealed, String token) {
+        if (unsealed.isEmpty()) {
+            return List.of();
+        }
+        Set<String> voters;
+        try {
+            voters = voters(locate(unsealed.getFirst()), token);
+        } catch (IOException unavailable) {
+            voters = Set.of();
+        }
+        if (!voters.contains(unsealed.getFirst().id())) {
+            // That server is unreachable or still has the seal, so use the voters that the handback named.
+            voters = unsealed.stream().map(ConsulServerLog::id).collect(Collectors.toSet());
+        }
+        Map<String, String> names = consul.members().stream()
+                .filter(member -> member.status() != MemberStatus.LEFT)
+                .collect(Collectors.toMap(ServerMember::id, ServerMember::name, (first, _) -> first));
+        return VoterWarnings.of(names, voters);
     }
 
     /** Names the standbys that do not relay because of a setting. */

@@ -6,6 +6,7 @@ import dev.praetor.migration.plan.MoveRequest;
 import dev.praetor.migration.raft.LogReceiver;
 import dev.praetor.migration.settings.SettingsSources;
 import dev.praetor.migration.standby.Standby;
+import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.protocol.Router;
@@ -16,6 +17,7 @@ import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +92,17 @@ public final class Coordinator implements ServerModule, MigrationControl {
 
     @Override
     public Reply<MigrationStatus> back(MigrationRequest request) {
-        return submit(request, true);
+        return submit(request, true)
+                .then(status -> status.phase().equals(MigrationRecord.STANDBY)
+                        ? Reply.by(Thread::startVirtualThread, () -> status.withWarnings(missingVoters(request)))
+                        : Reply.of(status));
+    }
+
+    private List<String> missingVoters(MigrationRequest request) {
+        return Objects.requireNonNull(membership)
+                .missingVoters(
+                        standby.cluster().record().servers(),
+                        request.writeRequest().token());
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.migration.MigrationStatusBuilder;
 import dev.praetor.model.migration.ResolveOptions;
+import dev.praetor.model.migration.TakeoverCheck;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +65,9 @@ final class MigrationDriver {
     private String loggedReason = "";
 
     @GuardedBy("this")
+    private @Nullable TakeoverCheck loggedCheck;
+
+    @GuardedBy("this")
     private boolean closed;
 
     @GuardedBy("this")
@@ -76,6 +81,7 @@ final class MigrationDriver {
         this.timers = timers;
         this.origin = clock.nanoTime();
         this.migration = new Migration(effects.self(), effects.record(), 0);
+        this.loggedCheck = effects.record().check();
     }
 
     synchronized MigrationStatus status() {
@@ -220,9 +226,27 @@ final class MigrationDriver {
                     .addKeyValue("reason", status.methodReason())
                     .log("chose the takeover's method");
         }
+        if (status.phase().equals(MigrationRecord.ACTIVE)) {
+            logCheck(status.check());
+        }
         loggedReason = status.methodReason();
         loggedStep = status.step();
         loggedError = status.error();
+    }
+
+    @GuardedBy("this")
+    private void logCheck(@Nullable TakeoverCheck check) {
+        if (check != null && !check.equals(loggedCheck)) {
+            if (check.failed()) {
+                LOG.atError()
+                        .addKeyValue("error", check.describe())
+                        .addKeyValue("fix", TakeoverCheck.ADVICE)
+                        .log("failed to verify the takeover");
+            } else if (check.result().equals(TakeoverCheck.EQUAL)) {
+                LOG.atInfo().addKeyValue("snapshot", check.snapshot()).log("verified the takeover");
+            }
+        }
+        loggedCheck = check;
     }
 
     private long now() {

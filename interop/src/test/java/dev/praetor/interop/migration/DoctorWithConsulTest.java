@@ -91,6 +91,27 @@ final class DoctorWithConsulTest {
         }
     }
 
+    @Test
+    @Cures(Problem.TAKEOVER_UNVERIFIED)
+    void takeoverWithoutAFinalSnapshot() throws IOException {
+        try (MigratingDatacenter datacenter = new MigratingDatacenter(directory)) {
+            Machine consul = datacenter.startConsul(1).getFirst();
+            Machine server = datacenter.startStandbys(1).getFirst();
+            Files.createFile(directory.resolve(server.name()).resolve("takeover"));
+
+            assertThat(server.put(LoadedDatacenter.API + "/run", LoadedDatacenter.LONG_PAUSE))
+                    .contains("unchecked", "cannot write");
+            Fix unverified =
+                    new Doctor(server.environment()).finds(Problem.TAKEOVER_UNVERIFIED, "removed the migration block");
+            assertThat(server.log()).contains("failed to verify the takeover");
+
+            consul.leave();
+            server.kill();
+            server.configure("migration { from_consul = false }").start();
+            unverified.clears();
+        }
+    }
+
     private void recoverWithPeersFile(Machine consul) throws IOException {
         Path data = directory.resolve(consul.name());
         Files.writeString(data.resolve("raft/peers.json"), """

@@ -103,6 +103,11 @@ final class LoadedDatacenter implements AutoCloseable {
                         each -> !each.body().contains("i/o deadline reached"));
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         assertThat(Machine.field(response.body(), "Phase")).isEqualTo(direction.equals("run") ? "active" : "standby");
+        if (direction.equals("run")) {
+            assertThat(Machine.field(response.body(), "Result"))
+                    .as(response.body())
+                    .isEqualTo("equal");
+        }
         verify();
     }
 

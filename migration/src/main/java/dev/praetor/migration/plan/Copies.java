@@ -17,6 +17,7 @@ final class Copies {
     private final Progress progress;
     private final Scheduler scheduler;
     private int rehearsals;
+    private String lastSource = "";
 
     Copies(Context context) {
         this.progress = context.progress();
@@ -26,6 +27,11 @@ final class Copies {
     /** Returns how many copies have been timed. The first is slow, because it warms up the JVM. */
     int rehearsals() {
         return rehearsals;
+    }
+
+    /** Returns whether the last copy came from this server. */
+    boolean cameFrom(ConsulServerLog server) {
+        return server.id().equals(lastSource);
     }
 
     /** Makes a copy while Consul accepts writes, and records its duration. */
@@ -43,6 +49,7 @@ final class Copies {
 
     /** See {@link Effects#copy}. */
     void copy(Scope scope, ConsulServerLog source, long minIndex, Consumer<Long> next, Consumer<String> onFailure) {
+        lastSource = source.id();
         transfer(
                 scope,
                 source,
@@ -51,7 +58,7 @@ final class Copies {
                 reason -> onFailure.accept("could not copy the snapshot of " + source.name() + ": " + reason));
     }
 
-    /** Runs an operation whose duration grows with the state. {@code onFailure} must close the scope. */
+    /** Runs an operation whose duration grows with the state. */
     <R> void transfer(
             Scope scope,
             ConsulServerLog source,

@@ -9,6 +9,7 @@ import dev.praetor.model.operator.RaftStats;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -32,6 +33,9 @@ public interface Effects {
         /** Names the agents without gossip, which Consul's servers cannot serve, or returns an empty string. */
         String agentsWithoutGossip();
     }
+
+    /** A snapshot file on one of Praetor's servers. */
+    record SavedState(String server, String path) {}
 
     /** Runs the preflight checks, and returns Consul's voters without log positions. */
     List<ConsulServerLog> preflight() throws IOException;
@@ -62,6 +66,12 @@ public interface Effects {
 
     /** Takes a stale snapshot, restores it unless it is older than {@code minIndex}, and returns its index. */
     long copy(ConsulServerLog server, long minIndex) throws IOException;
+
+    /** Durably saves a server's snapshot, or returns nothing if its index is not the cut. */
+    Optional<SavedState> saveFinalState(ConsulServerLog server, long cut) throws IOException;
+
+    /** Returns the first difference between a saved snapshot and Praetor's state when it committed {@code sealing}. */
+    Optional<String> compareFinalState(SavedState saved) throws IOException;
 
     State export() throws IOException;
 

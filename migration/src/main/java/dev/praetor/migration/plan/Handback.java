@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 /**
  * One attempt to hand the datacenter back, up to the commit of {@code unsealing}: check, rehearse, hold and copy.
  * Consul's servers stay sealed throughout, so any failure can abort and leave Praetor in charge. Each step
- * continues without a minority that lags far behind. Consul's next leader adds those servers again.
+ * continues without a minority that lags far behind. Consul's next leader adds those servers again, but only as
+ * non-voters, and autopilot may not promote a slow server for minutes. So the steps wait as long as they can afford.
  */
 final class Handback {
 
@@ -19,9 +20,14 @@ final class Handback {
     private static final long CHECK_TIMEOUT = 20_000;
 
     /** How long a step waits at least for the other servers once a majority has responded. */
-    private static final long GRACE = 2_000;
+    private static final long GRACE = 5_000;
+
+    /** Shorter, so that one slow server does not fail the rehearsal. */
+    private static final long TIMED_GRACE = 2_000;
 
     static final long PAUSED_GRACE = 500;
+
+    private static final long LONGEST_PAUSED_GRACE = 2_000;
 
     private final Context context;
     private final MoveRequest move;
@@ -33,6 +39,7 @@ final class Handback {
     private List<ConsulServerLog> servers = List.of();
 
     private long lastLog;
+    private boolean timed;
     private OptionalLong pausedAt = OptionalLong.empty();
 
     Handback(Context context, MoveRequest move, FollowerSync followers) {
@@ -85,6 +92,7 @@ final class Handback {
                 .filter(context.heartbeats()::reaches)
                 .forEach(server -> context.heartbeats().start(server, term));
         copy(term, () -> {
+            timed = true;
             long started = context.now();
             copy(term, () -> decide(term, context.now() - started));
         });
@@ -182,9 +190,18 @@ final class Handback {
 
     private <R> void callMajority(
             List<ConsulServerLog> targets, long timeout, Scope.Request<R> request, Consumer<Responses<R>> next) {
-        long shortest = pausedAt.isPresent() ? PAUSED_GRACE : GRACE;
+
         scope.callEnough(
-                targets, Context.majority(recorded), timeout, took -> Math.max(shortest, took / 2), request, next);
+                targets, Context.majority(recorded), timeout, took -> Math.max(grace(), took / 2), request, next);
+    }
+
+    /** During the pause, a step may spend a third of the time that {@code -max-pause} has left. */
+    private long grace() {
+        if (pausedAt.isEmpty()) {
+            return timed ? TIMED_GRACE : GRACE;
+        }
+        long remaining = pausedAt.getAsLong() + move.maxPauseMs() - context.now();
+        return Math.clamp(remaining / 3, PAUSED_GRACE, LONGEST_PAUSED_GRACE);
     }
 
     private String noMajority(String failures) {

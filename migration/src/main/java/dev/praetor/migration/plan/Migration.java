@@ -32,8 +32,10 @@ public final class Migration {
     /** Resumes from the record that earlier leaders committed. */
     public Migration(RaftServer self, MigrationRecord record, long now) {
         scheduler = new Scheduler(now);
+        // Only the leader that made the cut had the state at the cut. The next commit stores this outcome.
+        MigrationRecord inherited = record.interruptCheck("Praetor's leader changed before the check finished");
         context = new Context(
-                self, scheduler, new MigrationStore(scheduler, record), new Heartbeats(scheduler), progress);
+                self, scheduler, new MigrationStore(scheduler, inherited), new Heartbeats(scheduler), progress);
         followers = new FollowerSync(context);
         resume();
     }
@@ -42,7 +44,7 @@ public final class Migration {
         switch (record().phase()) {
             case MigrationRecord.SEALING -> {
                 progress.enter("seal");
-                new Sealing(context, followers, OptionalLong.empty()).recover();
+                new Sealing(context, OptionalLong.empty(), this::finishTakeover).recover();
             }
             case MigrationRecord.ACTIVE -> followers.resume();
             case MigrationRecord.CONFLICT -> progress.fail(MigrationRecord.CONFLICT_ADVICE);
@@ -53,6 +55,11 @@ public final class Migration {
             }
             default -> {}
         }
+    }
+
+    private void finishTakeover() {
+        followers.start(record().term());
+        progress.succeed();
     }
 
     /**
@@ -166,7 +173,8 @@ public final class Migration {
                 progress.method(),
                 progress.methodReason(),
                 progress.rehearsalMs(),
-                null);
+                null,
+                record().check());
     }
 
     private boolean isIn(String phase) {

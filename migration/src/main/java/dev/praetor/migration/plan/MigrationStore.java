@@ -53,7 +53,8 @@ final class MigrationStore {
                         Math.max(highest, old.term()) + TERM_STEP,
                         old.pauseMs(),
                         old.index(),
-                        old.servers()),
+                        old.servers(),
+                        old.check()),
                 () -> {
                     if (caller.isOpen()) {
                         next.accept(record.term());
@@ -62,7 +63,10 @@ final class MigrationStore {
     }
 
     void commitPhase(String phase, long pauseMs, Runnable next) {
-        commit(old -> new MigrationRecord(phase, old.term(), pauseMs, old.index(), old.servers()), next);
+        commit(
+                old -> new MigrationRecord(old.phase(), old.term(), pauseMs, old.index(), old.servers(), old.check())
+                        .withPhase(phase),
+                next);
     }
 
     /** Retries until the leader's term ends, because a commit that failed may still have taken effect. */

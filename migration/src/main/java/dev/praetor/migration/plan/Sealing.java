@@ -38,14 +38,14 @@ final class Sealing {
     private static final long RETRY_DELAY = 1_000;
 
     private final Context context;
-    private final FollowerSync followers;
+    private final Runnable afterActive;
     private final OptionalLong pausedAt;
     private final List<ConsulServerLog> servers;
     private final Scope scope;
 
-    Sealing(Context context, FollowerSync followers, OptionalLong pausedAt) {
+    Sealing(Context context, OptionalLong pausedAt, Runnable afterActive) {
         this.context = context;
-        this.followers = followers;
+        this.afterActive = afterActive;
         this.pausedAt = pausedAt;
         this.servers = context.store().record().servers();
         this.scope = context.newScope();
@@ -167,10 +167,7 @@ final class Sealing {
         List<ConsulServerLog> logs = servers.stream()
                 .map(server -> sealed.contains(server) ? server : server.withLastTerm(term()))
                 .toList();
-        Runnable finish = () -> {
-            followers.start(term());
-            context.progress().succeed();
-        };
+
         context.store()
                 .commit(
                         old -> old.withPhase(MigrationRecord.ACTIVE).withServers(logs),
@@ -178,7 +175,7 @@ final class Sealing {
                                 .commitPhase(
                                         MigrationRecord.ACTIVE,
                                         context.now() - pausedAt.orElse(context.now()),
-                                        finish));
+                                        afterActive));
     }
 
     private void returnToStandby() {

@@ -5,6 +5,7 @@ import dev.praetor.migration.raft.RaftResponse;
 import dev.praetor.model.migration.ConsulServerLog;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.model.migration.TakeoverCheck;
 import dev.praetor.model.operator.RaftStats;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -263,10 +264,14 @@ final class Takeover {
         // A leader that cannot commit must not keep Consul fenced.
         Scope committing = context.newScope();
         committing.after(SEALING_COMMIT_TIMEOUT, context.heartbeats()::stop);
-        context.store().commit(_ -> new MigrationRecord(MigrationRecord.SEALING, term, 0, cut, servers), () -> {
-            committing.close();
-            new Sealing(context, followers, pausedAt).seal(servers);
-        });
+        context.store()
+                .commit(
+                        _ -> new MigrationRecord(MigrationRecord.SEALING, term, 0, cut, servers, TakeoverCheck.STARTED),
+                        () -> {
+                            committing.close();
+                            new Sealing(context, pausedAt, new FinalCheck(context, followers, copies)::start)
+                                    .seal(servers);
+                        });
     }
 
     private <R> void callAll(String description, Scope.Request<R> request, Consumer<Responses<R>> next) {

@@ -152,7 +152,7 @@
  * falls back to the full copy after five copies or three pauses, or at once if the proof fails.
  *
  * <p>The proof tests the translation on this cluster and release, but only for the commands between the two snapshots.
- * A command that is first seen later relies on the translation's own tests.
+ * A command that is first seen later relies on the translation's own tests, and on the final check.
  *
  * <p>Following must not change how Consul behaves:
  *
@@ -164,6 +164,27 @@
  *   <li>Consul counts even a non-voter when it verifies its leadership for a consistent read. So the standby
  *       acknowledges a request only if a majority of the voters has just confirmed the sender's term.
  * </ul>
+ *
+ * <h2>The final check</h2>
+ *
+ * Consul's log holds requests, not results, so a wrong replay after the proof would lose a write silently. Consul's
+ * sealed servers still have the right state, but only until Praetor sends them its first snapshot. So after it has
+ * committed {@code active}, and before that snapshot, Praetor does this:
+ *
+ * <ol>
+ *   <li>Tell a server whose log reaches the cut to apply it up to there. The seal lies beyond the cut, and stays.
+ *   <li>Save that server's snapshot of the cut on disk. If that fails, try the next such server.
+ *   <li>Compare the file with Praetor's state at the commit of {@code sealing}, as the proof does. States are
+ *       immutable, so the leader only keeps a reference while new writes arrive.
+ * </ol>
+ *
+ * <p><b>The invariant: the record says {@code equal} only after that comparison.</b> The commit of {@code sealing} marks
+ * the check as {@code pending}. A successor has neither the state at the cut nor the operator's token, so it records
+ * {@code unchecked}, as does any failure. Snapshots to Consul then start anyway, because its servers would otherwise
+ * serve ever older stale reads and accept deleted tokens.
+ *
+ * <p>The check detects a difference, but cannot undo it, because Praetor has accepted writes since. Checking before
+ * the seal could, but the pause would again grow with the state.
  *
  * <h2>An example</h2>
  *
@@ -212,6 +233,10 @@
  *       not vote for it.
  *   <li>When a log has an entry in a term above U, Consul has a leader. Commit {@code standby}.
  * </ol>
+ *
+ * <p>A server that is left out returns as a non-voter, and the response names it. Autopilot promotes it only after it
+ * has stayed healthy for a while. It may also lack an entry in common with the new leader, and then one lost response
+ * can stop its replication until it restarts; see {@link Handback}. So a slow server gets as much time as the pause allows.
  *
  * <p><b>Why there is one writer.</b> Praetor leaves {@code active} at step 4, before any server is unsealed. It never
  * returns from {@code unsealing} to {@code active}, because an unseal that seemed to fail may have arrived.
@@ -316,7 +341,7 @@
  * <h2>The code</h2>
  *
  * {@link Migration} is the entry point. {@link Takeover} runs takeover steps 1 to 5, with {@link LogMethod} for the
- * replica, and {@link Sealing} the rest.
+ * replica, and {@link Sealing} the rest. {@link FinalCheck} follows them.
  * {@link Handback} runs handback steps 1 to 4 and {@link Unsealing} the rest. While Praetor is active,
  * {@link FollowerSync} sends the sealed servers snapshots for their stale reads, and {@link ConsulWatch} inspects them.
  * {@link Resolution} carries out the operator's decision. {@link MigrationStore} commits the record.

@@ -111,6 +111,10 @@ public final class Replica {
     }
 
     static Optional<String> difference(StateSnapshot state, InputStream archive) throws IOException {
+        return difference(state, indexOf(state), archive);
+    }
+
+    static Optional<String> difference(StateSnapshot state, long stateIndex, InputStream archive) throws IOException {
         AtomicReference<@Nullable String> difference = new AtomicReference<>();
         long index = ArchiveReader.read(
                         archive,
@@ -118,9 +122,9 @@ public final class Replica {
                                 state, UnknownData.rejectAll().filter(stream))))
                 .meta()
                 .index();
-        if (index == 0 || index != indexOf(state)) {
-            throw new IOException("cannot compare Consul's snapshot of index " + index + " with the state at index "
-                    + indexOf(state));
+        if (index == 0 || index != stateIndex) {
+            throw new IOException(
+                    "cannot compare Consul's snapshot of index " + index + " with the state at index " + stateIndex);
         }
         return Optional.ofNullable(difference.get());
     }

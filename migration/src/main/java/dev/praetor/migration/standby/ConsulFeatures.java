@@ -8,11 +8,12 @@ import java.util.List;
 /**
  * The gated features that Consul's clients may already be using. A feature's first use needs a response from every
  * server. If it came after the takeover, one slow or failed server would stop certificate signing, config entry writes
- * and peering.
+ * and peering. The list includes the final check's feature, whose first use would otherwise fall into the pause.
  */
 public final class ConsulFeatures {
     private static final List<Feature> ALL = List.of(
             Feature.ID_CASE,
+            Feature.MIGRATION_CHECK,
             Feature.MESH,
             Feature.PEERING,
             Feature.PORTS,

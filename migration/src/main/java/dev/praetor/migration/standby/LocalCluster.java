@@ -5,6 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.connect.CAConfiguration;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.model.migration.StoredMigration;
@@ -113,8 +114,11 @@ public final class LocalCluster {
         if (StandbyInitializer.hasOwnData(consensus.snapshot())) {
             throw new IOException(StandbyInitializer.HAS_DATA);
         }
+        Feature feature = update.progress() == null || update.progress().check() == null
+                ? Feature.MIGRATION
+                : Feature.MIGRATION_CHECK;
         Submission submission =
-                Replies.await(consensus.apply(new Command(MigrationStateModule.MIGRATION, update), term));
+                Replies.await(consensus.apply(new Command(MigrationStateModule.MIGRATION, update, feature), term));
         String error = Submission.error(new Outcome.Success<>(submission));
         if (!error.isEmpty()) {
             throw new IOException(error);

@@ -183,4 +183,14 @@ final class MigrationTest {
 
         world.verifyRecovery();
     }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 3", "3500, 2"})
+    void aSlowServerKeepsItsVoteIfThePauseAllows(long installMillis, int voters) {
+        world.complete(RUN);
+        world.slowInstallMillis = installMillis;
+
+        assertThat(world.attempt(BACK).phase()).isEqualTo("standby");
+        assertThat(world.record.servers()).hasSize(voters);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.praetor.migration.plan;
 
+import com.alipay.sofa.jraft.core.State;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.migration.plan.ModelLog.Entry;
 import dev.praetor.migration.plan.ModelLog.Position;
@@ -56,6 +57,8 @@ final class ModelLeader implements Effects, LogEffects {
     private boolean holding;
     private boolean silence;
     private long duration;
+    private BigInteger stateAtCut = BigInteger.ZERO;
+    private BigInteger savedState = BigInteger.ZERO;
 
     ModelLeader(Simulation world, String id) {
         this.world = world;
@@ -167,6 +170,7 @@ final class ModelLeader implements Effects, LogEffects {
                 ids(request.voters()),
                 new BigInteger(state.open().readAllBytes()));
         world.installs++;
+        duration = server.id().equals("c2") ? world.slowInstallMillis : 0;
         return send(world.step(), server, target -> target.install(id, request.term(), snapshot));
     }
 
@@ -296,6 +300,22 @@ final class ModelLeader implements Effects, LogEffects {
     }
 
     @Override
+    public Optional<SavedState> saveFinalState(ConsulServerLog server, long cut) throws IOException {
+        Export snapshot = download(server);
+        if (world.diskFull) {
+            throw new IOException("No space left on device");
+        }
+        savedState = snapshot.state();
+        return snapshot.index() == cut ? Optional.of(new SavedState(id, "final.snap")) : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> compareFinalState(SavedState saved) {
+        duration = world.copyMillis;
+        return savedState.equals(stateAtCut) ? Optional.empty() : Optional.of("a write differs");
+    }
+
+    @Override
     public State export() {
         return stateWhenDeposed == null
                 ? new Export(world.index, world.state, world.losses, world.agentsWithoutGossip)
@@ -324,6 +344,9 @@ final class ModelLeader implements Effects, LogEffects {
             change(() -> {
                 holding &= record.phase().equals(world.record.phase());
                 world.commit(record);
+                if (record.phase().equals(MigrationRecord.SEALING)) {
+                    stateAtCut = world.state;
+                }
             });
         }
     }

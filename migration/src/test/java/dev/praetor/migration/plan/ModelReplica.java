@@ -25,6 +25,8 @@ final class ModelReplica {
 
     int copies;
 
+    boolean hasMistranslated;
+
     private final Simulation world;
 
     ModelReplica(Simulation world) {
@@ -54,6 +56,8 @@ final class ModelReplica {
             }
         } else if (!mistranslated.test(write)) {
             world.state = world.state.setBit(write);
+        } else {
+            hasMistranslated = true;
         }
     }
 }

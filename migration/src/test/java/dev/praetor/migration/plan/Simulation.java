@@ -2,6 +2,7 @@ package dev.praetor.migration.plan;
 
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationStatus;
+import dev.praetor.model.migration.TakeoverCheck;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,11 @@ final class Simulation {
 
     /** How long it takes to transfer a snapshot from Consul. */
     long copyMillis;
+
+    /** How long the server c2 takes to install a snapshot. */
+    long slowInstallMillis;
+
+    boolean diskFull;
 
     /** How long a hold waits for the writes in flight. */
     long holdMillis;
@@ -195,6 +201,13 @@ final class Simulation {
         Writes.check(
                 writes.isSplit() || defect != Defect.NONE || !next.phase().equals(MigrationRecord.CONFLICT),
                 "a false alarm: " + consul);
+        Writes.check(
+                defect != Defect.NONE
+                        || writes.isSplit()
+                        || replica.hasMistranslated
+                        || next.check() == null
+                        || !next.check().result().equals(TakeoverCheck.DIFFERENT),
+                "the final check raised a false alarm");
         record = next;
         index++;
         writes.praetorActive(next.phase().equals(MigrationRecord.ACTIVE));

@@ -395,7 +395,8 @@ final class ReplayTest {
                 .isNull();
         standby.replay(List.of(register(start + 1_002, new RegisterRequestBuilder().service(service("extra")))));
         assertThat(StateComparison.difference(standby.state(), new ByteArrayInputStream(saved.toByteArray())))
-                .startsWith("table services has");
+                .startsWith("table services has")
+                .endsWith("which lacks service \"extra\" on node \"new\"");
     }
 
     private static LogEntry register(long index, RegisterRequestBuilder request) {

@@ -4,6 +4,7 @@ import dev.praetor.base.JavaRuntime;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.doctor.Situation.Fact;
 import dev.praetor.model.migration.ServerRegistrations;
+import dev.praetor.model.migration.TakeoverCheck;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -176,6 +177,9 @@ public record Advice(Situation situation) {
                 "Only one side's writes can stay, so first run on a server of each side: praetor snapshot save -stale"
                         + " FILE. Then choose consul or praetor with: praetor migrate resolve -keep=SIDE"
                         + " -accept-data-loss";
+            case TAKEOVER_UNVERIFIED ->
+                TakeoverCheck.ADVICE
+                        + ". This warning ends when you have retired Consul's servers and removed the migration block";
             case CONSUL_SERVERS_IN_USE -> ServerRegistrations.ADVICE + ". " + retire(subjects);
             case CONSUL_SERVERS_REMAIN -> retire(subjects);
 

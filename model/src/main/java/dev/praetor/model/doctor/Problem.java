@@ -49,6 +49,7 @@ public enum Problem {
     TOO_FEW_SERVERS("quorum", "warn"),
     VERSIONS_DIFFER("versions", "warn"),
     STANDBY("migration", "warn"),
+    TAKEOVER_UNVERIFIED("migration", "warn"),
     /** The Consul servers that have stopped. The same holds for the next one. */
     CONSUL_SERVERS_IN_USE("migration", "warn"),
     CONSUL_SERVERS_REMAIN("migration", "warn"),

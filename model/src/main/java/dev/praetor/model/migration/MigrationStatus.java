@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  *     if this leader has run none, or has moved back since
  * @param methodReason why that method was chosen
  * @param copyMs the duration of the last full copy outside a pause
- * @param warnings the preflight's warnings in the response to a takeover, or else the standbys that do not relay
+ * @param warnings the preflight's warnings in the response to a takeover, Consul's non-voters in the response to a
+ *     handback, or else the standbys that do not relay
+ * @param check the takeover's final check, until Consul is in charge again
  */
 @GoStruct("MigrationStatus")
 public record MigrationStatus(
@@ -29,7 +31,8 @@ public record MigrationStatus(
         String method,
         String methodReason,
         long copyMs,
-        @OmitEmpty @Nullable List<String> warnings) {
+        @OmitEmpty @Nullable List<String> warnings,
+        @OmitEmpty @Nullable TakeoverCheck check) {
     /** The state is copied before the pause, and kept current by replaying Consul's log. */
     public static final String LOG = "log";
 
@@ -41,7 +44,7 @@ public record MigrationStatus(
 
     public MigrationStatus(
             String phase, long pauseMs, List<ConsulServerStatus> consulServers, String step, String error) {
-        this(phase, pauseMs, consulServers, step, error, "", "", 0, null);
+        this(phase, pauseMs, consulServers, step, error, "", "", 0, null, null);
     }
 
     public MigrationStatus withWarnings(List<String> found) {

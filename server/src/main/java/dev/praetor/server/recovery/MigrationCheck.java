@@ -11,6 +11,7 @@ import dev.praetor.model.doctor.Problem;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.ServerRegistrations;
 import dev.praetor.model.migration.StoredMigration;
+import dev.praetor.model.migration.TakeoverCheck;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.ListNodeChecks;
 import dev.praetor.state.catalog.ListNodeServices;
@@ -63,6 +64,15 @@ final class MigrationCheck {
                         "Praetor has stopped accepting writes, because Consul may have accepted writes of its own"));
             default -> Optional.of(Problem.MIGRATION_PAUSED.observed("Writes are paused in the phase " + phase));
         };
+    }
+
+    /** Reports a takeover whose result differs from Consul's final state, or could not be compared with it. */
+    static Optional<Observation> ofFinalCheck(@Nullable StoredMigration migration) {
+        return Optional.ofNullable(migration)
+                .filter(stored -> stored.isIn(MigrationRecord.ACTIVE))
+                .map(stored -> stored.progress().check())
+                .filter(TakeoverCheck::failed)
+                .map(check -> Problem.TAKEOVER_UNVERIFIED.observed(check.describe()));
     }
 
     private static Optional<Observation> remainingServers(

@@ -34,6 +34,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.backup.BackupTable;
 import dev.praetor.state.connect.CaTables;
 import dev.praetor.state.join.JoinTables;
+import dev.praetor.state.migration.MigrationStateModule;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -223,7 +224,7 @@ public final class RecoveryModule implements ServerModule {
         return all.map(_ -> SettingsCheck.of(reports, skipped));
     }
 
-    private static List<Observation> observe(ServerContext context, StatusClient servers, StatusSurvey survey) {
+    private List<Observation> observe(ServerContext context, StatusClient servers, StatusSurvey survey) {
         Instant now = Instant.ofEpochMilli(context.clock().wallMillis());
         RaftPosition position = servers.position();
         boolean superseded = !new Witnesses(context.pools().lan(), context.datacenter())
@@ -243,6 +244,11 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(findings::add);
         findings.addAll(ClusterCaReport.findings(
                 context.consensus().snapshot(), context.members().members(), now));
+        if (migrating) {
+            MigrationCheck.ofFinalCheck(
+                            MigrationStateModule.read(context.consensus().snapshot()))
+                    .ifPresent(findings::add);
+        }
         MigrationCheck.of(context.consensus().snapshot(), context.pools().lan().members())
                 .ifPresent(findings::add);
         // Without a leader, this server may be the one that is cut off.

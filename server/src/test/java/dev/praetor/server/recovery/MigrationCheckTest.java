@@ -12,6 +12,7 @@ import dev.praetor.model.doctor.Situation;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.ServerRegistrations;
 import dev.praetor.model.migration.StoredMigration;
+import dev.praetor.model.migration.TakeoverCheck;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -76,6 +77,19 @@ class MigrationCheckTest {
         assertThat(finding.level()).isEqualTo("fail");
         assertThat(finding.message()).contains("p2", "acl.default_policy");
         assertThat(check(in("active"), members)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pending, false", "equal, false", "different, true", "unchecked, true"})
+    void reportsAFailedFinalCheck(String result, boolean reported) {
+        var check = new TakeoverCheck(result, "the reason", "p1", "final.snap");
+
+        assertThat(MigrationCheck.ofFinalCheck(
+                        new StoredMigration(in("active").progress().withCheck(check), 0))
+                        .map(ADVICE::finding)
+                        .stream())
+                .hasSize(reported ? 1 : 0)
+                .allSatisfy(finding -> assertThat(finding.message()).contains("the reason", "final.snap on p1"));
     }
 
     private static Optional<Finding> check(@Nullable StoredMigration migration, List<Member> members) {

@@ -12,6 +12,7 @@ import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.mesh.ServiceVirtualIp;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.model.session.Session;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.state.StateSnapshot;
@@ -37,10 +38,14 @@ import dev.praetor.state.tree.Cursor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +67,9 @@ public final class StateComparison {
 
     private final StateReader state;
     private final Map<Table<?>, Long> counts = new LinkedHashMap<>();
+
+    /** The hashes of the snapshot's row keys, which find a surplus row for four bytes per row. */
+    private final Map<Table<?>, IntStream.Builder> keyHashes = new HashMap<>();
 
     /** Each step that continues a node loads that node again. */
     private String lastNode = "";
@@ -111,7 +119,7 @@ public final class StateComparison {
             long actual = count(expected.getKey());
             if (actual != expected.getValue()) {
                 return "table " + expected.getKey() + " has " + actual + " records, but " + expected.getValue()
-                        + " in the snapshot";
+                        + " in the snapshot" + surplus(expected.getKey());
             }
         }
         return null;
@@ -143,6 +151,7 @@ public final class StateComparison {
         }
         if (change.before() == null) {
             counts.merge(table, 1L, Long::sum);
+            keyHashes.computeIfAbsent(table, _ -> IntStream.builder()).add(hash(table.key(expected)));
         }
         R actual = state.table(table).rows().get(table.key(expected));
         if (actual != null && (actual.equals(expected) || content(actual).equals(content(expected)))) {
@@ -150,6 +159,29 @@ public final class StateComparison {
         }
         return "in table " + table + ", " + name(expected, table.indexOf(expected))
                 + (actual == null ? " is missing" : " differs from the snapshot");
+    }
+
+    /** Names a row that the snapshot lacks. A hash collision can only omit the name. */
+    private <R> String surplus(Table<R> table) {
+        int[] expected = keyHashes
+                .getOrDefault(table, IntStream.builder())
+                .build()
+                .sorted()
+                .toArray();
+        Cursor<R> rows = state.table(table).rows().prefix(new byte[0]);
+        while (rows.next()) {
+            R row = rows.value();
+            if (!isIgnored(row) && Arrays.binarySearch(expected, hash(table.key(row))) < 0) {
+                return ", which lacks " + name(row, table.indexOf(row));
+            }
+        }
+        return "";
+    }
+
+    private static int hash(byte[] key) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(key);
+        return (int) checksum.getValue();
     }
 
     private long count(Table<?> table) {
@@ -211,6 +243,9 @@ public final class StateComparison {
             case Coordinate coordinate -> "node " + GoQuote.quote(coordinate.node());
             case ServiceVirtualIp address ->
                 "service " + GoQuote.quote(address.service().serviceName().name());
+            case Session session ->
+                onNode("session", session.name(), session.node()) + " with ModifyIndex " + modifyIndex;
+
             case KeptRecord kept -> "a record of type " + kept.type();
             default -> modifyIndex == 0 ? "a record" : "the record with ModifyIndex " + modifyIndex;
         };

@@ -15,6 +15,7 @@ import dev.praetor.model.migration.MigrationOptions;
 import dev.praetor.model.migration.MigrationRequest;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.migration.MigrationStatusBuilder;
+import dev.praetor.model.migration.TakeoverCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -37,6 +38,9 @@ public final class MigrateCommand implements Command {
             this.product = product;
         }
     }
+
+    /** The exit code if Praetor is in charge, but its state was not shown to equal Consul's. */
+    private static final int UNVERIFIED = 2;
 
     private final Direction direction;
     private final FlagSet flags = new FlagSet();
@@ -80,7 +84,7 @@ public final class MigrateCommand implements Command {
         if (!format.isJson()) {
             Lists.orEmpty(after.warnings()).forEach(warning -> terminal.out().println("Warning: " + warning + "."));
         }
-        return 0;
+        return after.check() != null && after.check().failed() && direction == Direction.RUN ? UNVERIFIED : 0;
     }
 
     private MigrationStatus migrate(MigrationClient servers, MigrationProgress progress) throws ClientException {
@@ -89,15 +93,31 @@ public final class MigrateCommand implements Command {
             response =
                     servers.send(direction.operation, new MigrationOptions(maxPause.get(), dryRun.get(), force.get()));
         } catch (ClientException e) {
-            return findOutcome(String.valueOf(e.getMessage()), progress);
+            return withVoterWarnings(servers, findOutcome(String.valueOf(e.getMessage()), progress));
         }
         if (response.status() >= 500) {
-            return findOutcome(response.text().strip(), progress);
+            return withVoterWarnings(servers, findOutcome(response.text().strip(), progress));
         }
         if (response.status() != 200) {
             throw new ClientException(response.text().strip());
         }
         return MigrationClient.decode(response);
+    }
+
+    /** Only the response to a handback names Consul's non-voters. A dry run repeats it, and changes nothing. */
+    private MigrationStatus withVoterWarnings(MigrationClient servers, MigrationStatus status) {
+        if (direction != Direction.BACK || dryRun.get()) {
+            return status;
+        }
+        try {
+            AgentResponse repeated =
+                    servers.send(direction.operation, new MigrationOptions(maxPause.get(), true, false));
+            return status.withWarnings(
+                    Lists.orEmpty(MigrationClient.decode(repeated).warnings()));
+        } catch (ClientException e) {
+            return status.withWarnings(
+                    List.of("Consul's voters could not be checked. Run \"consul operator raft list-peers\""));
+        }
     }
 
     /** The servers carry on after a disconnect, a timeout or a leader change. */
@@ -143,6 +163,10 @@ public final class MigrateCommand implements Command {
         if (direction == Direction.BACK) {
             return result + "\nPraetor's servers are on standby. To remove them, run \"praetor leave\" on each.";
         }
+        TakeoverCheck check = after.check();
+        if (check != null) {
+            result += "\n" + check.describe() + (check.failed() ? ".\n" + TakeoverCheck.ADVICE : "") + ".";
+        }
         String names =
                 after.consulServers().stream().map(ConsulServerStatus::name).collect(Collectors.joining(", "));
         return names.isEmpty()
@@ -162,6 +186,10 @@ public final class MigrateCommand implements Command {
                   log, pauses writes briefly and makes Praetor the leader. If the log cannot be
                   replayed, it copies the state during the pause. If it fails, Consul stays in
                   charge.
+
+                  It then saves a snapshot of Consul's final state, and compares the result
+                  with it. It exits with 2 if Praetor is in charge, but the states differ or
+                  could not be compared.
                 """;
             case BACK -> """
                 Usage: praetor migrate back [options]

@@ -6,6 +6,7 @@ import dev.praetor.cli.format.IndentedJson;
 import dev.praetor.cli.format.Table;
 import dev.praetor.model.migration.MigrationStatus;
 import dev.praetor.model.migration.MigrationStatusCodec;
+import dev.praetor.model.migration.TakeoverCheck;
 import dev.praetor.model.wire.JsonWriter;
 
 /** Formats the status of a migration. */
@@ -26,6 +27,12 @@ final class StatusText {
         }
         if (status.pauseMs() > 0) {
             summary.row("Last pause:", pause(status));
+        }
+        if (status.check() != null) {
+            summary.row("Check:", status.check().describe());
+            if (status.check().failed()) {
+                summary.row("Fix:", TakeoverCheck.ADVICE);
+            }
         }
         if (!status.error().isEmpty()) {
             summary.row("Last error:", status.error());
@@ -63,6 +70,7 @@ final class StatusText {
             case "tail" -> "Replaying Consul's last writes";
             case "seal" -> "Sealing Consul's logs";
             case "activate" -> "Resuming writes";
+            case "verify" -> "Writes have resumed; checking the result against Consul's final state";
             case "unseal" -> "Restoring Consul's voters";
             case "elect" -> "Waiting for Consul to elect a leader";
             case "stop" -> "Stopping writes";

@@ -9,6 +9,8 @@ import dev.praetor.cli.fixture.DevAgent;
 import dev.praetor.cli.fixture.Run;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class MigrateCommandsTest {
     private static final String STATUS = "GET /v1/praetor/migration";
@@ -34,6 +36,20 @@ final class MigrateCommandsTest {
         assertThat(agent.lastRequest()).isEqualTo(RUN + " {\"MaxPause\":\"9s\",\"DryRun\":false,\"Force\":true}");
         assertThat(result.code()).isZero();
         assertThat(result.out()).contains("Praetor is now in charge", "850 ms", "c1", "consul leave");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"equal, 0, equals", "different, 2, final state: why", "unchecked, 2, could not be checked: why"})
+    void reportsTheFinalCheck(String outcome, int code, String text) {
+        String status = """
+            {"Phase": "active", "Check": {"Result": "%s", "Detail": "why", "Server": "p1", "Snapshot": "/a.snap"}}
+            """.formatted(outcome);
+        CommandResult result = agent.respond(RUN, status).run("migrate", "run");
+
+        assertThat(result.code()).isEqualTo(code);
+        assertThat(result.out()).contains("Praetor is now in charge", text, "/a.snap on p1");
+        assertThat(result.out().contains("correct them")).isEqualTo(code == 2);
+        assertThat(agent.respond(STATUS, status).run("migrate", "status").out()).contains(text, "/a.snap on p1");
     }
 
     @Test
