@@ -1,6 +1,7 @@
 package dev.praetor.migration.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.build.Seed;
 import dev.praetor.model.migration.MigrationRecord;
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,12 +45,35 @@ final class MigrationSimulationTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "NO_INSPECTION"})
+            names = {"NONE", "NO_INSPECTION", "UNCOMMITTED_ENTRIES"})
     void detectsAMissingSafeguard(Defect defect) {
         Stream<String> violations = LongStream.range(0, 2_000).mapToObj(seed -> violation(seed, defect));
         assertThat(violations.anyMatch(
                         Set.of("an acknowledged write was lost", "two clusters accept writes")::contains))
                 .isTrue();
+    }
+
+    /** Random faults rarely overwrite an entry that a standby has received, so this test provokes it. */
+    @Test
+    void detectsTheReplayOfUncommittedEntries() {
+        takeOverAcrossAnElection(Defect.NONE);
+
+        assertThatThrownBy(() -> takeOverAcrossAnElection(Defect.UNCOMMITTED_ENTRIES))
+                .hasMessageContaining("an acknowledged write was lost");
+    }
+
+    private static void takeOverAcrossAnElection(Defect defect) {
+        for (int seed = 0; seed < 10; seed++) {
+            Simulation world = new Simulation(seed, 3, defect);
+            world.copyMillis = 10_000;
+            world.submit(Simulation.RUN);
+            world.await("no copy", () -> world.replica.copies > 0);
+            world.consul.stream()
+                    .filter(ModelServer::isLeader)
+                    .forEach(leader -> world.consul.forEach(server -> world.network.cut(leader.id, server.id, 5_000)));
+            world.complete(Simulation.RUN);
+            world.awaitWrite();
+        }
     }
 
     /** Returns whether the round trip had that many steps. */
