@@ -385,7 +385,7 @@ public final class JRaftConsensus implements Consensus {
         if (generation.isLeadingRecovery()) {
             return Reply.failed(new IllegalStateException("the recovery from lost quorum is not complete yet"));
         }
-        return asLeader(() -> catchUp.runUntil(membership.add(member)));
+        return asLeader(() -> forks.admit(member.id()).then(_ -> catchUp.runUntil(membership.add(member))));
     }
 
     @Override

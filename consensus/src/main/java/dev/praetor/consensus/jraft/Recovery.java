@@ -146,6 +146,6 @@ final class Recovery {
         SnapshotMeta meta = builder.build();
         files.snapshots.save(meta, new SnapshotContent(machine.snapshot(), chunks.partial()));
         Position end = Position.of(meta);
-        files.mark.open(new Mark(end, end, end.index(), Mark.votersOf(meta)));
+        files.mark.open(new Mark(end, end, end.index(), end, Mark.votersOf(meta)));
     }
 }

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Storage faults on running members, forks, and repairs that are interrupted or lack a quorum. */
 @Tag("slow")
@@ -220,8 +220,8 @@ class RepairTest {
 
     /** The healthy member has just restarted without a leader, so only its mark says what is committed. */
     @ParameterizedTest
-    @ValueSource(ints = {3, 60})
-    void aHealthyMemberRejectsAnOldCopyWithAHigherTerm(int ownWrites) throws IOException {
+    @CsvSource({"3, 0", "3, 2", "60, 2"})
+    void aHealthyMemberRejectsAnOldCopy(int ownWrites, int termsAhead) throws IOException {
         cluster.start("a", "a");
         cluster.write("early", 1);
         DurableCluster.copy(cluster.files("a"), directory.resolve("copy"));
@@ -229,12 +229,14 @@ class RepairTest {
             cluster.start(id);
             Commands.await(cluster.leader().addMember(DurableCluster.member(id)));
         }
-        cluster.write("data", 20);
+        cluster.write("data/before", 10);
+        cluster.elect("b");
+        cluster.write("data/after", 10);
         cluster.awaitKeys("data", 20);
         cluster.stop("a", "b", "c");
         DurableCluster.copy(directory.resolve("copy"), cluster.files("a"));
         long healthyTerm = MetaFile.read(cluster.files("b")).term();
-        while (MetaFile.read(cluster.files("a")).term() <= healthyTerm) {
+        while (MetaFile.read(cluster.files("a")).term() + 1 < healthyTerm + termsAhead) {
             cluster.start("a");
             cluster.stop("a");
         }

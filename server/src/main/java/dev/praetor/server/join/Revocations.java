@@ -28,7 +28,9 @@ public final class Revocations {
     public Revocations(String self, Leadership leadership, StateSnapshot state) {
         this.nodes = state.table(JoinTables.NODES);
         this.initialized = JoinTables.authority(state) != null;
-        this.index = state.index();
+        // A removal changes the table, and a restore or recovery raises the floor. The state's own index would prove
+        // nothing on a server that was restored from an old copy and has written on its own since.
+        this.index = Math.max(nodes.lastChange(), state.floor());
         this.leading = leadership.leading();
         Node node = leadership.leaderId().isEmpty() ? null : CatalogReads.nodeById(state, leadership.leaderId());
         this.leader = node == null || Names.same(node.node(), self) ? null : node.node();

@@ -37,6 +37,7 @@ public record MissingClusterWarning(
                 settings.bootstrapExpect(),
                 () -> servers(settings.datacenter(), lan, rule),
                 () -> !consensus.members().isEmpty()
+                        || !consensus.storage().isIntact()
                         || consensus.stats().state().equals("Shutdown"),
                 timers,
                 LOG::warn);

@@ -1,6 +1,7 @@
 package dev.praetor.server.recovery;
 
 import dev.praetor.model.recovery.RaftPosition;
+import dev.praetor.model.recovery.RecoveryDecision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,46 +12,53 @@ import java.util.Set;
  * Decides whether a server is on the losing side of a fork. The package {@code dev.praetor.consensus.jraft.repair} has
  * the design note. Pure.
  *
- * <p>A cluster leaves a configuration only once a majority of its voters has stored the next one. So a configuration
- * that a majority of its own voters still report is current, and a server that leads under another has forked.
+ * @param sinceTerm with {@code sinceIndex}, an entry from which on the server has had its current voters
  */
-final class ForkVerdict {
-    private ForkVerdict() {}
-
-    static boolean leadsAlone(String self, RaftPosition own) {
+record ForkVerdict(String self, RaftPosition own, long sinceTerm, long sinceIndex) {
+    boolean leadsAlone() {
         return own.leader().equals(self)
                 && own.voters().equals(List.of(self))
                 && own.oldVoters().isEmpty();
     }
 
     /**
-     * Returns the IDs of a majority that outvotes this server, or an empty list if there is none. A single other server
-     * never does, because it could be the old copy.
+     * Returns whether another server proves that this sole voter is an old copy. A server that was removed may still
+     * list itself as a voter, but then its log ends before its removal, and so before this server was alone.
+     */
+    boolean isOutdatedBy(String id, RaftPosition other) {
+        boolean later =
+                other.lastTerm() > sinceTerm || (other.lastTerm() == sinceTerm && other.lastIndex() > sinceIndex);
+        RecoveryDecision recovery = other.recovery();
+        boolean survivor = recovery != null && other.lastIndex() <= recovery.lastIndex();
+        return leadsAlone() && isOneOfSeveralVoters(id, other) && later && !survivor;
+    }
+
+    /** A sole voter proves nothing, because it could be the old copy. */
+    private boolean isOneOfSeveralVoters(String id, RaftPosition other) {
+        return other.cluster().equals(own.cluster())
+                && other.oldVoters().isEmpty()
+                && other.voters().size() > 1
+                && other.voters().contains(id);
+    }
+
+    /**
+     * Returns the IDs of servers that oppose this one and are a majority of their own voters, or an empty list.
      *
      * @param rejectedLeader the leader whose log conflicts with this server's; may be empty
-     * @param others the positions of the other intact servers, by ID
+     * @param others the positions of the other servers, by ID
      */
-    static List<String> majority(
-            String self, RaftPosition own, String rejectedLeader, Map<String, RaftPosition> others) {
-        boolean alone = leadsAlone(self, own);
-        if (!alone && (rejectedLeader.isEmpty() || !own.leader().isEmpty())) {
-            return List.of();
-        }
-        Map<Set<String>, List<String>> holders = new HashMap<>();
+    List<String> majority(String rejectedLeader, Map<String, RaftPosition> others) {
+        boolean stranded = !rejectedLeader.isEmpty() && own.leader().isEmpty();
+        Map<Set<String>, List<String>> byVoters = new HashMap<>();
         others.forEach((id, other) -> {
-            boolean opposed =
-                    alone ? !other.leader().equals(self) : other.leader().equals(rejectedLeader);
-            if (opposed
-                    && other.cluster().equals(own.cluster())
-                    && other.oldVoters().isEmpty()
-                    && other.voters().contains(id)) {
-                holders.computeIfAbsent(Set.copyOf(other.voters()), _ -> new ArrayList<>())
+            if (isOutdatedBy(id, other)
+                    || (stranded && other.leader().equals(rejectedLeader) && isOneOfSeveralVoters(id, other))) {
+                byVoters.computeIfAbsent(Set.copyOf(other.voters()), _ -> new ArrayList<>())
                         .add(id);
             }
         });
-        return holders.entrySet().stream()
-                .filter(group ->
-                        group.getValue().size() > Math.max(1, group.getKey().size() / 2))
+        return byVoters.entrySet().stream()
+                .filter(group -> group.getValue().size() > group.getKey().size() / 2)
                 .flatMap(group -> group.getValue().stream())
                 .sorted()
                 .toList();

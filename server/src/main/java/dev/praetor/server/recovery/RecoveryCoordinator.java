@@ -13,10 +13,8 @@ import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.recovery.Survivor;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.protocol.snapshot.LocalDestination;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.snapshot.StateArchive;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
@@ -112,7 +109,7 @@ final class RecoveryCoordinator {
             throw RecoveryPlanner.conflict("this server keeps its Raft log in memory");
         }
         String cluster = raft.position().cluster();
-        Path snapshot = saveSnapshot(raft, dataDirectory.toAbsolutePath().resolve("recovery"));
+        Path snapshot = saveSnapshot(raft, new LastCopy(context, dataDirectory));
         // Servers may have returned while the snapshot was written.
         List<Survivor> survivors = confirm(request).survivors();
         if (!survivors.getFirst().id().equals(context.settings().nodeId())) {
@@ -132,15 +129,12 @@ final class RecoveryCoordinator {
         }
     }
 
-    private Path saveSnapshot(QuorumRecovery raft, Path directory) {
-        String name = "consul-" + TimeUnit.MILLISECONDS.toNanos(context.clock().wallMillis()) + ".snap";
+    private Path saveSnapshot(QuorumRecovery raft, LastCopy copy) {
         try {
-            new LocalDestination(directory)
-                    .store(name, StateArchive.of(raft.loggedState(Set.of()), context.consensus(), context.clock()));
+            return copy.save(raft.loggedState(Set.of()));
         } catch (IOException | MemoryLimitException cause) {
-            throw new RpcException("the recovery did not start: failed to save a snapshot in " + directory
+            throw new RpcException("the recovery did not start: failed to save a snapshot in " + copy.directory()
                     + " on server " + context.settings().nodeName() + ": " + cause.getMessage());
         }
-        return directory.resolve(name);
     }
 }

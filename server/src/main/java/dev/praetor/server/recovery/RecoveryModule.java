@@ -113,6 +113,10 @@ public final class RecoveryModule implements ServerModule {
                         Access.WRITE,
                         () -> coordinator.recover(request)));
         QuorumRecovery raft = context.consensus().recovery();
+        Path dataDirectory = context.settings().dataDirectory();
+        if (dataDirectory != null) {
+            registry.beforeRaftStops(new LastCopy(context, dataDirectory)::saveIfDamaged);
+        }
         if (raft != null && links != null) {
             Witnesses witnesses = new Witnesses(context.pools().lan(), context.datacenter());
             ForkWatch forks = new ForkWatch(context.settings().nodeId(), context.consensus(), raft, servers);

@@ -31,6 +31,11 @@ public record LogCache(NodeImpl node, long limit) {
         }
     }
 
+    /** Returns the term of an entry, in memory or on disk, or 0 if the log lacks it. */
+    public static long term(NodeImpl node, long index) {
+        return ((LogManager) MANAGER.get(node)).getTerm(index);
+    }
+
     /** Evicts the entries up to one that has just been synced, if the limit is exceeded. Call on the disk thread. */
     @SuppressWarnings({"unchecked", "ReferenceEquality"}) // the field holds entries; an equal one may be unwritten
     public void trim(LogEntry synced) {

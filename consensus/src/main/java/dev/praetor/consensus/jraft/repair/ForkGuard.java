@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft.repair;
 
+import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.core.Voters;
@@ -7,6 +8,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.google.protobuf.Message;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Forks;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.jraft.rpc.LeaderRequest;
@@ -16,6 +18,7 @@ import dev.praetor.consensus.jraft.storage.Position;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +43,7 @@ public final class ForkGuard implements RequestScreen, Forks {
 
     private volatile @Nullable Rival rival;
     private volatile Runnable listener = () -> {};
+    private volatile Function<String, Reply<Void>> admission = _ -> Reply.done();
 
     /** @param proven whether its log conflicts with a committed entry, which holds for the rest of its term */
     private record Rival(String id, LeaderRequest request, String reason, boolean proven, long seenNanos) {
@@ -70,7 +74,10 @@ public final class ForkGuard implements RequestScreen, Forks {
         if (request == null || !node.getNodeState().isActive() || awaitingRecovery.getAsBoolean()) {
             return null;
         }
-        if (node.getNodeState() == State.STATE_LEADER && voters().equals(Set.of(self))) {
+        // Since this member became the only voter, nobody else can have been elected.
+        if (node.getNodeState() == State.STATE_LEADER
+                && voters().equals(Set.of(self))
+                && request.term() > files.mark.votersSince().term()) {
             return reject(from, request, "this server is the only voter in its own configuration", false);
         }
         // JRaft rejects a deposed leader, whose log may well conflict. Read the term last, so that it is at least the
@@ -108,18 +115,26 @@ public final class ForkGuard implements RequestScreen, Forks {
      * @param provisional whether {@code committed} ends a snapshot from {@code peers.json}, which differs from any
      *     shorter snapshot of another survivor
      */
-    static boolean conflicts(Message request, Position committed, boolean provisional) {
+    private boolean conflicts(Message request, Position committed, boolean provisional) {
         if (request instanceof InstallSnapshotRequest install) {
             Position snapshot = Position.of(install.getMeta());
-            return committed.conflictsWith(snapshot) || (provisional && snapshot.index() < committed.index());
+            return contradicts(snapshot, committed) || (provisional && snapshot.index() < committed.index());
         }
         AppendEntriesRequest append = (AppendEntriesRequest) request;
-        boolean conflict = committed.conflictsWith(new Position(append.getPrevLogIndex(), append.getPrevLogTerm()));
+        boolean conflict = contradicts(new Position(append.getPrevLogIndex(), append.getPrevLogTerm()), committed);
         for (int i = 0; i < append.getEntriesCount() && !conflict; i++) {
-            conflict = committed.conflictsWith(new Position(
-                    append.getPrevLogIndex() + 1 + i, append.getEntries(i).getTerm()));
+            conflict = contradicts(
+                    new Position(
+                            append.getPrevLogIndex() + 1 + i,
+                            append.getEntries(i).getTerm()),
+                    committed);
         }
         return conflict;
+    }
+
+    private boolean contradicts(Position entry, Position committed) {
+        long ownTerm = entry.index() < committed.index() ? LogCache.term(node, entry.index()) : 0;
+        return committed.conflictsWith(entry) || (ownTerm != 0 && ownTerm != entry.term());
     }
 
     private String reject(String from, LeaderRequest request, String reason, boolean proven) {
@@ -144,6 +159,22 @@ public final class ForkGuard implements RequestScreen, Forks {
     public boolean isOutvoted() {
         Rival known = rival;
         return known != null && !known.proven() && known.request().addressesVoter() && known.isActive() && !isForced();
+    }
+
+    /** Completes if a server may be added. */
+    public Reply<Void> admit(String id) {
+        return admission.apply(id);
+    }
+
+    @Override
+    public void beforeAdding(Function<String, Reply<Void>> check) {
+        admission = check;
+    }
+
+    @Override
+    public Forks.Entry votersSince() {
+        Position since = files.mark.votersSince();
+        return new Forks.Entry(since.index(), since.term());
     }
 
     @Override

@@ -161,7 +161,7 @@ public final class RaftFiles {
             }
         }
         meta.setTermAndVotedFor(meta.getTerm(), meta.getVotedFor());
-        open(LogContents.EMPTY, null, new Mark(Position.NONE, Position.NONE, 0, formerVoters()));
+        open(LogContents.EMPTY, null, new Mark(Position.NONE, Position.NONE, 0, Position.NONE, formerVoters()));
         return aside;
     }
 

@@ -77,6 +77,7 @@ public final class Repair implements RequestScreen {
         elected = files.pending == null ? "" : files.pending.elected();
         setAside = files.listSetAside();
         files.meta.campaignOnlyIf(this::isIntact);
+        files.log.onDamage(this::restartForAudit);
     }
 
     /**
@@ -220,6 +221,14 @@ public final class Repair implements RequestScreen {
         if (phase == Phase.INTACT && !leaving.getAndSet(true)) {
             reason = why;
             Thread.startVirtualThread(() -> restart(new RepairFile(why, "", electedSurvivor)));
+        }
+    }
+
+    /** Leaves the decision to the next start's audit, because a read error may not recur. */
+    private void restartForAudit(String damage) {
+        if (!leaving.getAndSet(true)) {
+            reason = damage;
+            fatal.restart(damage);
         }
     }
 

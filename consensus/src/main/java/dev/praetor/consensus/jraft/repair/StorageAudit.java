@@ -169,6 +169,7 @@ final class StorageAudit {
                 && log.term(mark.committed().index()) == mark.committed().term()) {
             committed = committed.orLater(mark.committed());
         }
-        return new Mark(last(), committed, mark.forcedIndex(), voters());
+        Position since = voters().equals(mark.voters()) ? mark.votersSince() : last();
+        return new Mark(last(), committed, mark.forcedIndex(), since, voters());
     }
 }

@@ -46,10 +46,10 @@
  * it was the only voter at the time, it elects itself and commits entries of its own: a <em>fork</em>. Both sides have
  * the same cluster ID, and JRaft would let the higher term win.
  *
- * <p>{@link ForkGuard} keeps the sides apart. A real leader has every committed entry, so the guard rejects a leader
- * whose requests contradict this member's last committed entry. That evidence is symmetric, and so the server decides
- * by comparing configurations with the others ({@code ForkVerdict}). The side without a majority is repaired. If both
- * sides used the same terms and the guard sees no contradiction, comparing the replicas' hashes finds the difference.
+ * <p>Each side has a defense. A real leader has every committed entry, so {@link ForkGuard} rejects a leader whose
+ * requests contradict one. It cannot see a contradiction in a snapshot that is simply ahead. So before a sole voter
+ * adds a server that has data, it checks that this server's log ends before it became the sole voter ({@code
+ * ForkWatch} in the server module). The side that faces a majority is then repaired.
  *
  * <p>{@code peers.json} forks on purpose, because it commits each survivor's whole log. There, the election decides: a
  * survivor that conflicts with the <em>elected</em> leader sets its files aside without a confirmation, and keeps

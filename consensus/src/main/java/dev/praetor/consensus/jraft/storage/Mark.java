@@ -12,18 +12,19 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Facts about a member's log that are stored outside it, to detect that part of it is gone. The encoding is the five
+ * Facts about a member's log that are stored outside it, to detect that part of it is gone. The encoding is the seven
  * numbers as 64-bit integers, the length and text of the comma-separated voters, and a CRC-32C, all big-endian.
  *
  * @param reached an entry that was synced; the log or the snapshot must reach at least this far
  * @param committed an entry that is known to be committed
  * @param forcedIndex the index of the snapshot that {@code peers.json} created; 0 once the cluster has grown again
+ * @param votersSince the entry that set the latest voters, or a later one
  * @param voters the node IDs of the latest voters
  */
-public record Mark(Position reached, Position committed, long forcedIndex, List<String> voters) {
-    public static final Mark EMPTY = new Mark(Position.NONE, Position.NONE, 0, List.of());
+public record Mark(Position reached, Position committed, long forcedIndex, Position votersSince, List<String> voters) {
+    public static final Mark EMPTY = new Mark(Position.NONE, Position.NONE, 0, Position.NONE, List.of());
 
-    private static final int HEADER = 5 * Long.BYTES + Integer.BYTES;
+    private static final int HEADER = 7 * Long.BYTES + Integer.BYTES;
 
     byte[] encode() {
         byte[] ids = String.join(",", voters).getBytes(StandardCharsets.UTF_8);
@@ -33,6 +34,8 @@ public record Mark(Position reached, Position committed, long forcedIndex, List<
                 .putLong(committed.index())
                 .putLong(committed.term())
                 .putLong(forcedIndex)
+                .putLong(votersSince.index())
+                .putLong(votersSince.term())
                 .putInt(ids.length)
                 .put(ids);
         return out.putInt(checksum(out.array(), out.position())).array();
@@ -52,6 +55,7 @@ public record Mark(Position reached, Position committed, long forcedIndex, List<
                 new Position(in.getLong(), in.getLong()),
                 new Position(in.getLong(), in.getLong()),
                 in.getLong(),
+                new Position(in.getLong(), in.getLong()),
                 ids.isEmpty() ? List.of() : List.of(ids.split(",", -1)));
     }
 

@@ -41,6 +41,7 @@ public final class MarkFile {
     private volatile Position synced = Position.NONE;
     private volatile Position committed = Position.NONE;
     private volatile long forcedIndex;
+    private volatile Position votersSince = Position.NONE;
 
     /** Writes nothing until {@link #open}. */
     public MarkFile(Path directory, FatalErrorHandler fatal) {
@@ -74,6 +75,7 @@ public final class MarkFile {
         synced = mark.reached();
         committed = mark.committed();
         forcedIndex = mark.forcedIndex();
+        votersSince = mark.votersSince();
         voters = mark.voters();
     }
 
@@ -92,6 +94,11 @@ public final class MarkFile {
         return forcedIndex;
     }
 
+    /** See {@link Mark#votersSince}. Does not block. */
+    public Position votersSince() {
+        return votersSince;
+    }
+
     /** Call on the apply thread. Does not block; the position is stored with the next append. */
     public void applied(Position entry) {
         if (entry.index() >= committed.index()) {
@@ -104,7 +111,7 @@ public final class MarkFile {
         boolean votersChanged = false;
         for (LogEntry entry : entries) {
             if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
-                votersChanged |= setVoters(Mark.votersOf(entry));
+                votersChanged |= setVoters(Mark.votersOf(entry), Position.of(entry));
             }
         }
         write(votersChanged);
@@ -115,7 +122,7 @@ public final class MarkFile {
     public synchronized void snapshotStored(SnapshotMeta snapshot) {
         if (snapshot.getLastIncludedIndex() >= synced.index()) {
             synced = Position.of(snapshot);
-            write(setVoters(Mark.votersOf(snapshot)));
+            write(setVoters(Mark.votersOf(snapshot), synced));
         }
     }
 
@@ -128,12 +135,15 @@ public final class MarkFile {
     }
 
     @GuardedBy("this")
-    private boolean setVoters(List<String> latest) {
+    private boolean setVoters(List<String> latest, Position entry) {
         if (latest.size() > voters.size()) {
             forcedIndex = 0;
         }
         boolean changed = !latest.equals(voters);
-        voters = latest;
+        if (changed) {
+            voters = latest;
+            votersSince = entry;
+        }
         return changed;
     }
 
@@ -150,7 +160,7 @@ public final class MarkFile {
     private void store(boolean sync) throws IOException {
         if (file != null) {
             file.seek(0);
-            file.write(new Mark(synced, committed, forcedIndex, voters).encode());
+            file.write(new Mark(synced, committed, forcedIndex, votersSince, voters).encode());
             if (sync) {
                 file.getFD().sync();
             }

@@ -52,6 +52,7 @@ public final class RocksLog implements LogStorage {
     private final List<LogEntry> configurations = new ArrayList<>();
     private volatile boolean written;
     private volatile Consumer<LogEntry> onSynced = _ -> {};
+    private volatile Consumer<String> onDamage;
 
     /** The last appended entry, or null. JRaft reads it for every append, to find its term. */
     private volatile @Nullable LogEntry newest;
@@ -62,6 +63,7 @@ public final class RocksLog implements LogStorage {
         this.directory = directory;
         this.mark = mark;
         this.fatal = fatal;
+        onDamage = fatal::restart;
         settings = new RocksSettings();
     }
 
@@ -100,6 +102,11 @@ public final class RocksLog implements LogStorage {
     /** Sets the listener that receives the last entry of each append, on the appending thread. */
     public void onSynced(Consumer<LogEntry> listener) {
         onSynced = listener;
+    }
+
+    /** Sets the listener for a corrupt or missing file. It gets the error message, and must restart the server. */
+    public void onDamage(Consumer<String> listener) {
+        onDamage = listener;
     }
 
     /** Returns whether anything was ever written to this log. Does no I/O. */
@@ -153,7 +160,7 @@ public final class RocksLog implements LogStorage {
         } catch (RocksDBException cause) {
             String message = "cannot " + action + " the Raft log in " + directory + ": " + cause.getMessage();
             if (Remedies.isDamage(cause)) {
-                fatal.restart(message);
+                onDamage.accept(message);
             } else {
                 fatal.fatal(message, cause);
             }

@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MarkTest {
-    private static final Mark MARK = new Mark(new Position(90, 4), new Position(80, 3), 7, List.of("a", "b", "c"));
+    private static final Mark MARK =
+            new Mark(new Position(90, 4), new Position(80, 3), 7, new Position(60, 2), List.of("a", "b", "c"));
 
     @Test
     void ignoresTheRestOfALongerMark() {

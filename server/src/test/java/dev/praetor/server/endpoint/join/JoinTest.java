@@ -377,6 +377,17 @@ class JoinTest {
     }
 
     @Test
+    void otherWritesDoNotRevokeANodeThatAnOldCopyNeverEnrolled() {
+        NodeClaim unknown =
+                NodeClaim.of(List.of("praetor://node/s4/id", "praetor://enrolled-at/" + (state().index() + 1)));
+        token(true, 1);
+        token(true, 1);
+
+        assertThat(new Revocations(TestServer.NODE, server.node.consensus().leadership(), state()).isRevoked(unknown))
+                .isFalse();
+    }
+
+    @Test
     void certificateWithoutAnIndexIsRevokedOnlyWhereThatCannotCutOffTheLeader() {
         NodeClaim unknown = NodeClaim.of(List.of("praetor://node/web1/id"));
         NodeClaim leader = NodeClaim.of(List.of("praetor://node/" + TestServer.NODE + "/newer-id"));
