@@ -304,7 +304,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Fault injection, for up to twenty minutes. -Dpraetor.fault.time=MINUTES and -Dpraetor.seed=N select other runs. -->
+      <!-- Fault injection. -Dpraetor.fault.kinds=REGEX and -Dpraetor.seed=N select other runs. -->
       <id>fault</id>
       <properties>
         <test.excluded/>

@@ -15,8 +15,9 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Corrupts one byte of the log on disk. The server must either refuse to start and name the file, or start with every
@@ -30,10 +31,11 @@ final class DamagedLogFaultTest {
     @TempDir
     private Path directory;
 
-    @Test
-    void aDamagedLogIsNeverDroppedSilently() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {LogFiles.RAFT, "history"})
+    void aDamagedLogIsNeverDroppedSilently(String database) throws IOException {
         Profile.require("fault");
-        long deadline = System.nanoTime() + Settings.time(0.05).toNanos();
+
         SplittableRandom random = new SplittableRandom(Seed.VALUE);
         int refused = 0;
         int intact = 0;
@@ -47,9 +49,10 @@ final class DamagedLogFaultTest {
                             .isTrue();
                 }
             }
-            do {
+            for (int round = 0; round < Seed.rounds(3, 15); round++) {
                 server.kill();
-                LogFiles.Saved saved = LogFiles.of(server.data()).flip(random);
+                LogFiles.Saved saved =
+                        LogFiles.of(server.data().resolve(database)).flip(random);
                 int logged = server.log().length();
                 server.start();
                 if (awaitStartOrExit(cluster, server)) {
@@ -65,7 +68,7 @@ final class DamagedLogFaultTest {
                             .contains(saved.file().getFileName().toString());
                 }
                 saved.restore();
-            } while (System.nanoTime() < deadline);
+            }
             server.start();
             cluster.awaitWritable(Duration.ofSeconds(60));
             assertThat(count(cluster, server)).isEqualTo(KEYS);

@@ -47,18 +47,18 @@ final class DatacentersRun {
     /** Each client's pause between requests. Six servers share one machine, and this is not a load test. */
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private final Duration time;
+    private final int partitions;
     private final SplittableRandom random;
     private final long seed;
     private final long startNanos = System.nanoTime();
     private final List<String> violations = new ArrayList<>();
 
     /**
-     * @param time how long to keep injecting faults
+     * @param partitions how often to cut the link
      * @param seed the seed for all random choices
      */
-    DatacentersRun(Duration time, long seed) {
-        this.time = time;
+    DatacentersRun(int partitions, long seed) {
+        this.partitions = partitions;
         this.seed = seed;
         this.random = new SplittableRandom(seed);
     }
@@ -86,11 +86,10 @@ final class DatacentersRun {
                     Workload two = Workload.start(secondary, new ClientRoute(primary, "dc2"), PAUSE, random.split())) {
                 List<Site> order = Arrays.asList(new Site("dc1", primary, one), new Site("dc2", secondary, two));
                 Collections.rotate(order, random.nextInt(2));
-                long faultStartNanos = System.nanoTime();
-                do {
+                for (int round = 0; round < partitions; round++) {
                     cutAndHeal(sites, order.getFirst(), order.getLast());
                     Collections.reverse(order);
-                } while (System.nanoTime() - faultStartNanos < time.toNanos());
+                }
                 one.stop();
                 two.stop();
                 Result result = new Result(List.of(one.evaluate(), two.evaluate()), violations, sites.packetLoss());
@@ -111,13 +110,11 @@ final class DatacentersRun {
             sites.cut();
             print("the WAN link is cut");
             awaitWrites(faulted, healthy);
-            Nemesis kill = Nemeses.applicableTo(faulted.cluster()).stream()
-                    .filter(nemesis -> nemesis.name().equals("kill leader"))
-                    .findFirst()
-                    .orElseThrow();
+            Nemesis kill = Nemeses.named("kill leader");
             kill.inject(
-                    faulted.cluster(),
-                    new FaultContext(random.split(), message -> print(faulted.name() + ": " + message)));
+                            faulted.cluster(),
+                            new FaultContext(random.split(), message -> print(faulted.name() + ": " + message)))
+                    .require(kill.name());
             print(faulted.name() + ": writes everywhere after "
                     + faulted.cluster().awaitWritable(TIMEOUT).toMillis() + " ms");
             sites.awaitPartitioned(TIMEOUT);

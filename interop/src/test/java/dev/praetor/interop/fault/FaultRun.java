@@ -1,14 +1,16 @@
 package dev.praetor.interop.fault;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
+import dev.praetor.interop.fault.nemesis.Effect;
 import dev.praetor.interop.fault.nemesis.FaultContext;
 import dev.praetor.interop.fault.nemesis.Nemeses;
 import dev.praetor.interop.fault.nemesis.Nemesis;
 import dev.praetor.interop.fault.workload.AgentWithoutGossip;
 import dev.praetor.interop.fault.workload.CheckResult;
-import dev.praetor.interop.fault.workload.Tally;
 import dev.praetor.interop.fault.workload.TimelineWorkload;
 import dev.praetor.interop.fault.workload.Workload;
 import java.io.IOException;
@@ -18,30 +20,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.function.Predicate;
 
 /**
- * Runs clients against a cluster while injecting random faults one at a time. After each fault, every server must
- * vote and accept writes again. Each kind of fault is injected once before any kind repeats.
+ * Runs clients against a cluster while injecting a list of faults one at a time. After each fault, every server must
+ * vote and accept writes again.
+ *
+ * <p>The run fails unless every listed fault had its {@link Effect}. Drawing faults until a time is up would not work:
+ * with a fixed seed, that always draws the same ones, and the machine's speed decides how many.
  *
  * @param title the name of the run in the report
- * @param time how long to keep injecting faults
+ * @param faults the names of the faults, in order
  * @param seed the seed for all random choices
- * @param wanted selects the kinds of faults
  */
-record FaultRun(String title, Layout layout, Duration time, long seed, Predicate<Nemesis> wanted) {
+record FaultRun(String title, Layout layout, List<String> faults, long seed) {
+
+    /** A fault can miss by chance, such as when it races with an election. */
+    private static final int ATTEMPTS = 3;
 
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
     /** The result of a run. */
-    record Result(
-            CheckResult checkResult, List<String> timelineViolations, List<String> agentViolations, Tally faults) {}
+    record Result(CheckResult checkResult, List<String> timelineViolations, List<String> agentViolations) {}
 
     /** Runs the test and prints a report. */
     Result run(Path directory) throws IOException {
         long started = System.nanoTime();
         SplittableRandom random = new SplittableRandom(seed);
-        Tally faults = new Tally();
+        assertThat(faults).as("the faults for %s", title).isNotEmpty().isSubsetOf(Nemeses.namesFor(layout));
         List<Duration> recoveries = new ArrayList<>();
         try (Cluster cluster = Cluster.start(withJvmOptions().with("agentless { agent_api = true }"), directory);
                 AgentWithoutGossip agent = layout.servers() > 1 ? new AgentWithoutGossip(cluster) : null;
@@ -49,33 +54,45 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
                 TimelineWorkload timeline =
                         layout.servers() > 1 ? TimelineWorkload.start(cluster, random.split()) : null) {
             workload.startAgentless(random.split());
-            List<Nemesis> kinds =
-                    Nemeses.applicableTo(cluster).stream().filter(wanted).toList();
-            List<Nemesis> remaining = new ArrayList<>();
-            do {
-                if (remaining.isEmpty()) {
-                    remaining.addAll(kinds);
-                }
-                Nemesis nemesis = remaining.remove(random.nextInt(remaining.size()));
+            Settings.require(
+                    !layout.faultyDisks() || cluster.controlsDisks()
+                            ? ""
+                            : "disk faults cannot be injected on this machine");
+            for (String fault : faults) {
+                Nemesis nemesis = Nemeses.named(fault);
                 if (timeline != null && nemesis.shiftsClocks()) {
                     timeline.distrustClocks();
                 }
-                nemesis.inject(cluster, new FaultContext(random.split(), message -> print(started, message)));
-                cluster.requireRunning();
-                cluster.heal();
-                Duration recovery = cluster.awaitWritable(RECOVERY_LIMIT);
-                print(
-                        started,
-                        nemesis.name() + " ended; all servers accepted writes after " + recovery.toMillis() + " ms");
-                cluster.awaitVoters(RECOVERY_LIMIT);
-                recoveries.add(recovery);
-                faults.count(nemesis.name());
-            } while (System.nanoTime() - started < time.toNanos());
+                recoveries.add(
+                        inject(nemesis, cluster, new FaultContext(random.split(), message -> print(started, message))));
+            }
             workload.stop();
             List<String> timelineViolations = timeline == null ? List.of() : timeline.evaluate();
             CheckResult checkResult = workload.evaluate();
-            report(checkResult, faults, recoveries);
-            return new Result(checkResult, timelineViolations, agent == null ? List.of() : agent.violations(), faults);
+            report(checkResult, recoveries);
+            return new Result(checkResult, timelineViolations, agent == null ? List.of() : agent.violations());
+        }
+    }
+
+    /** Injects a fault until it has its effect, and returns how long the servers then took to accept writes again. */
+    static Duration inject(Nemesis nemesis, Cluster cluster, FaultContext context) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            Effect effect = nemesis.inject(cluster, context);
+            cluster.requireRunning();
+            cluster.heal();
+            Duration recovery = cluster.awaitWritable(RECOVERY_LIMIT);
+            context.log()
+                    .accept("%s %s: %s; all servers accepted writes after %d ms"
+                            .formatted(
+                                    effect.observed() ? "INJECTED" : "MISSED",
+                                    nemesis.name(),
+                                    effect.description(),
+                                    recovery.toMillis()));
+            cluster.awaitVoters(RECOVERY_LIMIT);
+            if (effect.observed() || attempt == ATTEMPTS) {
+                effect.require(nemesis.name());
+                return recovery;
+            }
         }
     }
 
@@ -88,7 +105,7 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
         System.err.printf(Locale.ROOT, "%7.2f s  %s%n", (System.nanoTime() - started) / 1e9, message);
     }
 
-    private void report(CheckResult checkResult, Tally faults, List<Duration> recoveries) {
+    private void report(CheckResult checkResult, List<Duration> recoveries) {
         List<Duration> sorted = recoveries.stream().sorted().toList();
         System.err.printf(
                 """
@@ -99,7 +116,7 @@ record FaultRun(String title, Layout layout, Duration time, long seed, Predicate
                 """,
                 title,
                 seed,
-                faults.total(),
+                faults.size(),
                 faults,
                 sorted.get(sorted.size() / 2).toMillis(),
                 sorted.getLast().toMillis(),

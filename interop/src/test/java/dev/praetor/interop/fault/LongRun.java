@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Timeout;
 
-/** Marks a test class whose duration is set by {@code -Dpraetor.fault.time} and may exceed the default test timeout. */
+/** Marks a test class that may exceed the default test timeout. Each of its steps has its own limit. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@Timeout(value = 7, unit = TimeUnit.DAYS)
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 @interface LongRun {}

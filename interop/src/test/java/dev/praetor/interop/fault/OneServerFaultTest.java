@@ -6,13 +6,15 @@ import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
+import dev.praetor.interop.fault.nemesis.Nemeses;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a single durable server under every applicable fault. */
+/** Tests a single durable server under the listed faults, or with {@code -Dpraetor.soak} under all that apply. */
 @LongRun
 @Tag("slow")
 final class OneServerFaultTest {
@@ -25,8 +27,10 @@ final class OneServerFaultTest {
     @Test
     void nothingAcknowledgedIsLostAndConsistentReadsAreLinearizable() throws IOException {
         Profile.require("fault");
-        runAndVerify(new FaultRun(
-                "one server", Layout.of(1, false, 0, true), Settings.time(0.15), Seed.VALUE, Settings::isSelected));
+        Layout layout = Layout.of(1, false, 0, true);
+        List<String> usual =
+                List.of("power loss of leader", "failing disk of leader", "full disk of leader", "rolling restart");
+        runAndVerify(new FaultRun("one server", layout, Settings.faults(usual, Nemeses.namesFor(layout)), Seed.VALUE));
     }
 
     @Test
@@ -36,9 +40,8 @@ final class OneServerFaultTest {
         runAndVerify(new FaultRun(
                 "one server on a small disk",
                 Layout.of(1, true, DISK_MEGABYTES, false),
-                Settings.time(0.05),
-                Seed.VALUE,
-                nemesis -> nemesis.name().matches("filled disk.*|kill leader|torn.*")));
+                List.of("filled disk of leader", "kill leader", "torn log tail of leader"),
+                Seed.VALUE));
     }
 
     private void runAndVerify(FaultRun run) throws IOException {

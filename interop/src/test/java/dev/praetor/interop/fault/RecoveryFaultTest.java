@@ -174,7 +174,7 @@ final class RecoveryFaultTest {
     private static String lostList(List<ServerProcess> lost) throws IOException {
         List<String> ids = new ArrayList<>();
         for (ServerProcess server : lost) {
-            ids.add("\"" + Files.readString(server.data().resolve("node-id")).strip() + "\"");
+            ids.add("\"" + server.nodeId() + "\"");
         }
         return "{\"Lost\": " + ids + "}";
     }

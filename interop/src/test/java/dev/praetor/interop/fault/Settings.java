@@ -1,17 +1,18 @@
 package dev.praetor.interop.fault;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.build.Seed;
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Prerequisites;
-import dev.praetor.interop.fault.nemesis.Nemesis;
-import java.time.Duration;
+import dev.praetor.interop.fault.nemesis.Nemeses;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
 
-/**
- * Command-line settings of the fault suite: {@code -Pfault}, {@code -Dpraetor.fault.time=MINUTES} (the total for all
- * tests), {@code -Dpraetor.seed=N} and {@code -Dpraetor.fault.kinds=REGEX}.
- */
+/** Command-line settings of the fault suite: {@code -Dpraetor.soak} and {@code -Dpraetor.fault.kinds=REGEX}. */
 final class Settings {
-
-    /** The default time for fault injection. Excludes startup and history checking. */
-    private static final long MINUTES = 13;
 
     private Settings() {}
 
@@ -20,14 +21,20 @@ final class Settings {
         Prerequisites.assume(skipReason.isEmpty(), skipReason);
     }
 
-    /** Returns whether the fault's name matches {@code -Dpraetor.fault.kinds=REGEX}. All faults match by default. */
-    static boolean isSelected(Nemesis nemesis) {
-        return nemesis.name().matches(System.getProperty("praetor.fault.kinds", ".*"));
-    }
-
-    /** Returns a fraction of the total time. */
-    static Duration time(double share) {
-        double minutes = Double.parseDouble(System.getProperty("praetor.fault.time", Long.toString(MINUTES)));
-        return Duration.ofMillis((long) (minutes * share * 60_000));
+    /**
+     * Returns the faults of a run. By default, these are {@code usual}, in their order. The soak script gets {@code all},
+     * and {@code -Dpraetor.fault.kinds} gets those of {@code all} that match, both in an order that the seed decides.
+     */
+    static List<String> faults(List<String> usual, List<String> all) {
+        String kinds = System.getProperty("praetor.fault.kinds", AgentEnvironment.SOAK ? ".*" : "");
+        if (kinds.isEmpty()) {
+            return usual;
+        }
+        assertThat(Nemeses.names()).as("faults that match %s", kinds).anyMatch(name -> name.matches(kinds));
+        List<String> selected = new ArrayList<>(all);
+        selected.removeIf(name -> !name.matches(kinds));
+        require(selected.isEmpty() ? "no fault of this run matches " + kinds : "");
+        Collections.shuffle(selected, new Random(Seed.VALUE));
+        return selected;
     }
 }

@@ -26,7 +26,7 @@ final class TwoDatacentersFaultTest {
     void datacentersServeDuringAPartitionAndConvergeAfterwards() throws IOException {
         Profile.require("fault");
         Settings.require(TwoDatacenters.unavailableReason(directory));
-        DatacentersRun.Result result = new DatacentersRun(Settings.time(0.05), Seed.VALUE).run(directory);
+        DatacentersRun.Result result = new DatacentersRun(Seed.rounds(1, 4), Seed.VALUE).run(directory);
         assertThat(result.violations()).isEmpty();
         for (CheckResult checkResult : result.checkResults()) {
             assertThat(checkResult.violations()).as(checkResult.report()).isEmpty();

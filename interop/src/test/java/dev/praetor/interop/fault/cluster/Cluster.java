@@ -165,7 +165,7 @@ public final class Cluster implements Closeable {
     /** Permanently stops and removes a server that has left the cluster. */
     public void forget(ServerProcess server) throws IOException {
         server.close();
-        servers = servers.stream().filter(other -> other != server).toList();
+        servers = without(server);
     }
 
     private String loopback(int number) {
@@ -202,8 +202,14 @@ public final class Cluster implements Closeable {
         return layout;
     }
 
-    public boolean hasNetwork() {
-        return network != null;
+    /** Returns all servers but one. */
+    public List<ServerProcess> without(ServerProcess excluded) {
+        return servers.stream().filter(server -> server != excluded).toList();
+    }
+
+    /** Returns the number of packets that partitions and blocked connections have dropped so far. */
+    public long droppedPackets() throws IOException {
+        return network == null ? 0 : network.droppedPackets();
     }
 
     /**
@@ -317,8 +323,7 @@ public final class Cluster implements Closeable {
     /** Waits until every server is a voter under its current node ID. */
     public void awaitVoters(Duration limit) throws IOException {
         for (ServerProcess server : servers) {
-            String id = Files.readString(server.data().resolve("node-id")).strip();
-            Pattern voter = Pattern.compile(id + "[^}]*\"Voter\": ?true");
+            Pattern voter = Pattern.compile(server.nodeId() + "[^}]*\"Voter\": ?true");
             try (HttpConnection connection = connect(server)) {
                 Awaitility.await(server.name() + " as a voter")
                         .atMost(limit)

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
  */
 public record LogFiles(List<Path> files) {
 
+    /** The Raft log's directory, relative to the data directory. */
+    public static final String RAFT = "consensus/log";
+
     /** RocksDB's log block size, followed by the size of a record header (checksum, length and type). */
     private static final int BLOCK_BYTES = 32 * 1024;
 
@@ -26,24 +30,23 @@ public record LogFiles(List<Path> files) {
 
     private static final int TAIL_BYTES = 2048;
 
-    public static LogFiles of(Path data) throws IOException {
-        try (Stream<Path> all = Files.walk(data)) {
+    /** Returns the files of one RocksDB database. The history has files with the same names as the Raft log. */
+    public static LogFiles of(Path database) throws IOException {
+        try (Stream<Path> all = Files.list(database)) {
             return new LogFiles(all.filter(file -> file.getFileName().toString().matches("\\d+\\.log"))
                     .sorted(Comparator.comparing(file -> file.getFileName().toString()))
                     .toList());
         }
     }
 
-    /** Appends a partial record to simulate a torn write, and returns a description of it. */
-    public String tear(SplittableRandom random) throws IOException {
-        if (files.isEmpty()) {
-            return "no log";
-        }
+    /** Appends a partial record to simulate a torn write, and describes it. Does nothing at the end of a block. */
+    public Optional<String> tear(SplittableRandom random) throws IOException {
+
         Path newest = files.getLast();
         long size = Files.size(newest);
         int room = (int) (BLOCK_BYTES - size % BLOCK_BYTES);
         if (room < HEADER_BYTES + 2) {
-            return "no room in the block";
+            return Optional.empty();
         }
         int fullLength = random.nextInt(HEADER_BYTES + 2, room + 1);
         byte[] record = new byte[random.nextInt(1, fullLength)];
@@ -56,8 +59,8 @@ public record LogFiles(List<Path> files) {
         try (FileChannel channel = FileChannel.open(newest, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
             channel.write(bytes);
         }
-        return record.length + " of " + fullLength + " bytes of a record at byte " + size + " of "
-                + newest.getFileName();
+        return Optional.of(record.length + " of " + fullLength + " bytes of a record at byte " + size + " of "
+                + newest.getFileName());
     }
 
     /** The original contents of a file. */

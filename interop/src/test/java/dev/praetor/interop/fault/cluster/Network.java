@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +141,25 @@ final class Network implements Closeable {
 
     private void changeRule(String operation, String selector) throws IOException {
         router.run(("ip rule " + operation + " pref 100 " + selector + " blackhole").split(" ", -1));
+    }
+
+    /** A routing rule has no counter, so this counts the packets that arrived at the router and had no other fate. */
+    long droppedPackets() throws IOException {
+        Map<String, Long> counters = new HashMap<>();
+        for (String file : List.of("snmp", "netstat")) {
+            List<String> lines = Files.readAllLines(Path.of("/proc/" + router.pid() + "/net/" + file));
+            for (int line = 0; line < lines.size(); line += 2) {
+                String[] names = lines.get(line).split(" ", -1);
+                String[] values = lines.get(line + 1).split(" ", -1);
+                for (int column = 1; column < names.length; column++) {
+                    counters.put(names[0] + names[column], Long.parseLong(values[column]));
+                }
+            }
+        }
+        return counters.get("Ip:InReceives")
+                - counters.get("Ip:ForwDatagrams")
+                - counters.get("Ip:InDelivers")
+                - counters.get("IpExt:InNoRoutes");
     }
 
     /** Removes all partitions. */

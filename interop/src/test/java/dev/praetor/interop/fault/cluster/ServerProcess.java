@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -58,6 +59,10 @@ public final class ServerProcess implements Closeable {
 
     public String name() {
         return name;
+    }
+
+    public String nodeId() throws IOException {
+        return Files.readString(data().resolve("node-id")).strip();
     }
 
     /** Returns the IP address. */
@@ -163,6 +168,11 @@ public final class ServerProcess implements Closeable {
         return current == null || current.isAlive() ? Optional.empty() : Optional.of(current.exitValue());
     }
 
+    /** Sends SIGKILL without waiting. */
+    public void sendKill() {
+        Objects.requireNonNull(process).destroyForcibly();
+    }
+
     /** Sends SIGKILL and waits for the process to exit. */
     public void kill() throws IOException {
         Process current = process;
@@ -204,6 +214,17 @@ public final class ServerProcess implements Closeable {
     public void pause() throws IOException {
         signal("STOP");
         paused = true;
+    }
+
+    /** Returns whether the kernel reports that the process is a stopped JVM, and not a wrapper around a running one. */
+    public boolean isFrozen() {
+        try {
+            return Files.readString(
+                            Path.of("/proc/" + Objects.requireNonNull(process).pid() + "/stat"))
+                    .contains("(java) T ");
+        } catch (IOException exited) {
+            return false;
+        }
     }
 
     /** Resumes a paused process with SIGCONT. */

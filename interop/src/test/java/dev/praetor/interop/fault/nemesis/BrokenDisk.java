@@ -2,6 +2,7 @@ package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.DiskAndClock;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,25 +19,26 @@ record BrokenDisk(Victim victim, boolean full) implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return victim.existsAmong(cluster.servers().size()) && cluster.controlsDisks();
+    public boolean appliesTo(Layout layout) {
+        return victim.existsAmong(layout.servers()) && layout.faultyDisks();
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
-        for (ServerProcess server : victim.of(cluster, context.random())) {
-            DiskAndClock disk = server.faults().orElseThrow();
-            context.print((full ? "full" : "failing") + " disk of " + server.name());
-            if (full) {
-                disk.fill();
-            } else {
-                disk.failSyncs();
-            }
-            int status = server.awaitExit();
-            context.print(server.name() + " exited with status " + status);
-            context.sleep(Duration.ZERO, Duration.ofSeconds(1));
-            disk.heal();
-            server.start();
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
+        ServerProcess server = victim.of(cluster, context.random()).getFirst();
+        DiskAndClock disk = server.faults().orElseThrow();
+        context.print((full ? "full" : "failing") + " disk of " + server.name());
+        long hits = disk.hits();
+        if (full) {
+            disk.fill();
+        } else {
+            disk.failSyncs();
         }
+        int status = server.awaitExit();
+        context.print(server.name() + " exited with status " + status);
+        context.sleep(Duration.ZERO, Duration.ofSeconds(1));
+        disk.heal();
+        server.start();
+        return new Effect(disk.hits() > hits && status != 0, "an I/O error stopped " + server.name());
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.DiskAndClock;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,8 +19,8 @@ record ClockJumps() implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return cluster.controlsDisks();
+    public boolean appliesTo(Layout layout) {
+        return layout.faultyDisks();
     }
 
     @Override
@@ -28,8 +29,9 @@ record ClockJumps() implements Nemesis {
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
         SplittableRandom random = context.random();
+        Hits hits = Hits.of(cluster.servers());
         for (int jump = 0; jump < 3; jump++) {
             for (ServerProcess server : cluster.servers()) {
                 Duration offset = Duration.ofSeconds(SECONDS[random.nextInt(SECONDS.length)])
@@ -40,6 +42,8 @@ record ClockJumps() implements Nemesis {
             }
             context.sleep(Duration.ofMillis(300), Duration.ofSeconds(2));
         }
+        Effect effect = Effect.await(hits::haveAllGrown, "every server read a wrong time");
         cluster.servers().forEach(server -> server.faults().ifPresent(DiskAndClock::heal));
+        return effect;
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,16 +15,20 @@ record ConnectionResets() implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return cluster.hasNetwork() && cluster.servers().size() > 1;
+    public boolean appliesTo(Layout layout) {
+        return layout.network() && layout.servers() > 1;
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
+        long total = 0;
         for (int round = 0; round < 12; round++) {
             ServerProcess server = cluster.any(context.random());
-            context.print("reset " + server.resetConnections() + " connections of " + server.name());
+            long reset = server.resetConnections();
+            total += reset;
+            context.print("reset " + reset + " connections of " + server.name());
             context.sleep(Duration.ofMillis(100), Duration.ofMillis(500));
         }
+        return new Effect(total > 0, "connections were reset");
     }
 }

@@ -2,6 +2,8 @@ package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.HttpResponse;
+import dev.praetor.interop.fault.cluster.Layout;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -14,22 +16,23 @@ record LeadershipTransfers() implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return cluster.servers().size() > 1;
+    public boolean appliesTo(Layout layout) {
+        return layout.servers() > 1;
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
+        boolean transferred = false;
         for (int round = 0; round < 6; round++) {
             try (HttpConnection connection = cluster.connect(cluster.any(context.random()))) {
-                context.print("transfer: "
-                        + connection
-                                .post("/v1/operator/raft/transfer-leader", "")
-                                .body());
+                HttpResponse response = connection.post("/v1/operator/raft/transfer-leader", "");
+                context.print("transfer: " + response.body());
+                transferred |= response.ok();
             } catch (IOException timeout) {
                 context.print("transfer: no response");
             }
             context.sleep(Duration.ofMillis(100), Duration.ofMillis(700));
         }
+        return new Effect(transferred, "a transfer succeeded");
     }
 }

@@ -2,9 +2,11 @@ package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -19,12 +21,12 @@ record MembershipChange() implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return cluster.servers().size() >= 3;
+    public boolean appliesTo(Layout layout) {
+        return layout.servers() >= 3;
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
         int before = cluster.servers().size();
         ServerProcess added = cluster.addServer();
         context.print(added.name() + " joins");
@@ -39,6 +41,8 @@ record MembershipChange() implements Nemesis {
             cluster.forget(added);
         }
         awaitPeers(cluster, before);
+        return new Effect(
+                added.exitStatus().equals(Optional.of(0)), added.name() + " became a voter and left gracefully");
     }
 
     /** The response may be late, or lost when the server exits, so the caller waits for the exit instead. */

@@ -1,6 +1,8 @@
 package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
+import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,24 +33,26 @@ record MinorityFault(Victim victim, Kind kind) implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return cluster.servers().size() >= 3 && (kind == Kind.FROZEN || cluster.hasNetwork());
+    public boolean appliesTo(Layout layout) {
+        return layout.servers() >= 3 && (kind == Kind.FROZEN || layout.network());
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
         Tenure before = Tenure.begin(cluster, LIMIT);
-        List<ServerProcess> followers = without(cluster, before.leader());
+        List<ServerProcess> followers = cluster.without(before.leader());
         ServerProcess target = victim == Victim.LEADER
                 ? before.leader()
                 : followers.get(context.random().nextInt(followers.size()));
-        List<ServerProcess> healthy = without(cluster, target);
+        List<ServerProcess> healthy = cluster.without(target);
         context.print(
                 name() + ": " + target.name() + ", led by " + before.leader().name() + " in term " + before.term());
+        long dropped = cluster.droppedPackets();
         impair(cluster, target, healthy);
         // Write nothing for a few election timeouts, because only a follower with a complete log can win.
         context.sleep(Duration.ofMillis(1500), Duration.ofMillis(2500));
         cluster.awaitWritable(healthy, LIMIT);
+        Effect effect = kind == Kind.FROZEN ? Pause.frozen(List.of(target)) : blocked(cluster, target, dropped);
         cluster.heal();
         if (victim == Victim.FOLLOWER) {
             // A follower that raised its term during the fault deposes the leader only now.
@@ -57,6 +61,7 @@ record MinorityFault(Victim victim, Kind kind) implements Nemesis {
                 context.print("the leader changed for another reason: " + before.requireOtherCause(healthy));
             }
         }
+        return effect;
     }
 
     private void impair(Cluster cluster, ServerProcess target, List<ServerProcess> others) throws IOException {
@@ -69,7 +74,20 @@ record MinorityFault(Victim victim, Kind kind) implements Nemesis {
         }
     }
 
-    private static List<ServerProcess> without(Cluster cluster, ServerProcess excluded) {
-        return cluster.servers().stream().filter(server -> server != excluded).toList();
+    /** An idle follower may have nothing to send, so this gives it a request to forward. */
+    private static Effect blocked(Cluster cluster, ServerProcess target, long dropped) {
+        return Effect.await(
+                () -> {
+                    if (cluster.droppedPackets() > dropped) {
+                        return true;
+                    }
+                    try (HttpConnection connection = cluster.connect(target, Duration.ofMillis(200))) {
+                        connection.get("/v1/kv/fault-probe");
+                    } catch (IOException timeout) {
+                        // Expected while the connection to the leader is blocked.
+                    }
+                    return false;
+                },
+                "packets were dropped");
     }
 }

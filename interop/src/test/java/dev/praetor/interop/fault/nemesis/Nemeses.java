@@ -1,6 +1,6 @@
 package dev.praetor.interop.fault.nemesis;
 
-import dev.praetor.interop.fault.cluster.Cluster;
+import dev.praetor.interop.fault.cluster.Layout;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -10,9 +10,23 @@ public final class Nemeses {
 
     private Nemeses() {}
 
-    /** Returns the faults that can be injected into the cluster. */
-    public static List<Nemesis> applicableTo(Cluster cluster) {
-        return all().filter(nemesis -> nemesis.appliesTo(cluster)).toList();
+    /** Returns the names of all faults. */
+    public static List<String> names() {
+        return all().map(Nemesis::name).toList();
+    }
+
+    /** Returns the names of the faults that can be injected into such a cluster. */
+    public static List<String> namesFor(Layout layout) {
+        return all().filter(nemesis -> nemesis.appliesTo(layout))
+                .map(Nemesis::name)
+                .toList();
+    }
+
+    public static Nemesis named(String name) {
+        return all().filter(nemesis -> nemesis.name().equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("unknown fault \"" + name + "\"; the faults are " + names()));
     }
 
     private static Stream<Nemesis> all() {

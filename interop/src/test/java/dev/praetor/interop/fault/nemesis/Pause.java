@@ -1,6 +1,7 @@
 package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,20 +16,28 @@ record Pause(Victim victim) implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return victim.existsAmong(cluster.servers().size());
+    public boolean appliesTo(Layout layout) {
+        return victim.existsAmong(layout.servers());
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
         List<ServerProcess> victims = victim.of(cluster, context.random());
         for (ServerProcess server : victims) {
             context.print("pause " + server.name());
             server.pause();
         }
+        Effect effect = frozen(victims);
         context.sleep(Duration.ofMillis(200), Duration.ofSeconds(6));
         for (ServerProcess server : victims) {
             server.resume();
         }
+        return effect;
+    }
+
+    static Effect frozen(List<ServerProcess> servers) {
+        return Effect.await(
+                () -> servers.stream().allMatch(ServerProcess::isFrozen),
+                "SIGSTOP froze " + servers.stream().map(ServerProcess::name).toList());
     }
 }

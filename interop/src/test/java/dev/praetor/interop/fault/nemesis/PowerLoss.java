@@ -1,6 +1,7 @@
 package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,16 +16,14 @@ record PowerLoss(Victim victim) implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return victim.existsAmong(cluster.servers().size()) && cluster.controlsDisks();
+    public boolean appliesTo(Layout layout) {
+        return victim.existsAmong(layout.servers()) && layout.faultyDisks();
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
         List<ServerProcess> victims = victim.of(cluster, context.random());
-        for (ServerProcess server : victims) {
-            server.kill();
-        }
+        Effect killed = Kill.together(victims, context);
         for (ServerProcess server : victims) {
             context.print("power loss of " + server.name() + ", "
                     + server.faults().orElseThrow().losePower() + " bytes not synced");
@@ -33,5 +32,6 @@ record PowerLoss(Victim victim) implements Nemesis {
         for (ServerProcess server : victims) {
             server.start();
         }
+        return killed.and(new Effect(cluster.controlsDisks(), "only synced data was kept"));
     }
 }

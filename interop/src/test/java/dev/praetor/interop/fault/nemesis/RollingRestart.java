@@ -1,6 +1,7 @@
 package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,17 +15,21 @@ record RollingRestart() implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
+    public boolean appliesTo(Layout layout) {
         return true;
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
+        boolean restarted = true;
         for (ServerProcess server : cluster.servers()) {
             context.print("restart " + server.name());
+            int starts = server.starts();
             server.terminate();
             server.start();
+            restarted &= server.starts() > starts;
             cluster.awaitWritable(Duration.ofSeconds(60));
         }
+        return new Effect(restarted, "every server runs in a new process");
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.HttpConnection;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,32 +22,36 @@ record SnapshotInstall() implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return cluster.servers().size() >= 3;
+    public boolean appliesTo(Layout layout) {
+        return layout.servers() >= 3;
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
-        for (ServerProcess follower : Victim.FOLLOWER.of(cluster, context.random())) {
-            context.print(follower.name() + " misses two snapshots");
-            follower.kill();
-            // A snapshot removes the log entries up to the previous snapshot.
-            long index = -1;
-            for (int seen = 0; seen < 3; seen++) {
-                index = awaitSnapshotAfter(cluster, index);
-            }
-            follower.start();
-            try (HttpConnection connection = cluster.connect(follower)) {
-                Awaitility.await()
-                        .atMost(LIMIT)
-                        .ignoreExceptionsInstanceOf(IOException.class)
-                        .until(() -> connection.get("/v1/status/leader").ok());
-            }
-            context.sleep(Duration.ZERO, Duration.ofSeconds(1));
-            follower.kill();
-            follower.start();
-            new Kill(Victim.LEADER).inject(cluster, context);
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
+        ServerProcess follower = Victim.FOLLOWER.of(cluster, context.random()).getFirst();
+        context.print(follower.name() + " misses two snapshots");
+        follower.kill();
+        int logged = follower.log().length();
+        // A snapshot removes the log entries up to the previous snapshot.
+        long index = -1;
+        for (int seen = 0; seen < 3; seen++) {
+            index = awaitSnapshotAfter(cluster, index);
         }
+        follower.start();
+        try (HttpConnection connection = cluster.connect(follower)) {
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> connection.get("/v1/status/leader").ok());
+        }
+        context.sleep(Duration.ZERO, Duration.ofSeconds(1));
+        follower.kill();
+        follower.start();
+        Effect killed = new Kill(Victim.LEADER).inject(cluster, context);
+        cluster.awaitWritable(LIMIT);
+        return killed.and(Effect.await(
+                () -> follower.log().substring(logged).contains("Installed remote snapshot"),
+                follower.name() + " installed a leader's snapshot"));
     }
 
     private static long awaitSnapshotAfter(Cluster cluster, long previous) {

@@ -30,6 +30,8 @@ record Tenure(ServerProcess leader, long term, Map<ServerProcess, Integer> logOf
     private static final Pattern COMMIT_INDEX = Pattern.compile("\"commit_index\": ?\"(\\d+)\"");
     private static final Pattern LEADING = Pattern.compile("\"state\": ?\"Leader\"");
 
+    private static final Duration ELECTION_LIMIT = Duration.ofMinutes(3);
+
     /** A server logs some of these events only after it has applied its log. */
     private static final Duration LOG_DELAY = Duration.ofSeconds(30);
 
@@ -53,6 +55,11 @@ record Tenure(ServerProcess leader, long term, Map<ServerProcess, Integer> logOf
                     .until(() -> number(LAST_INDEX, self(cluster, server)) >= committed);
         }
         return current(cluster, limit, offsets);
+    }
+
+    /** Waits for a server that is the leader in its own view and in that of most others. */
+    static ServerProcess awaitLeader(Cluster cluster) {
+        return current(cluster, ELECTION_LIMIT, Map.of()).leader();
     }
 
     private static ConditionFactory await(String condition, Duration limit) {

@@ -1,12 +1,14 @@
 package dev.praetor.interop.fault.nemesis;
 
 import dev.praetor.interop.fault.cluster.Cluster;
+import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.LogFiles;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
-/** Simulates a crash during an append by killing servers and adding a partial record to their logs. */
+/** Simulates a crash during an append by killing servers and adding a partial record to their Raft logs. */
 record TornTail(Victim victim) implements Nemesis {
 
     @Override
@@ -15,20 +17,22 @@ record TornTail(Victim victim) implements Nemesis {
     }
 
     @Override
-    public boolean appliesTo(Cluster cluster) {
-        return victim.existsAmong(cluster.servers().size());
+    public boolean appliesTo(Layout layout) {
+        return victim.existsAmong(layout.servers());
     }
 
     @Override
-    public void inject(Cluster cluster, FaultContext context) throws IOException {
+    public Effect inject(Cluster cluster, FaultContext context) throws IOException {
         List<ServerProcess> victims = victim.of(cluster, context.random());
+        Effect killed = Kill.together(victims, context);
+        boolean torn = true;
         for (ServerProcess server : victims) {
-            server.kill();
-        }
-        for (ServerProcess server : victims) {
-            context.print("torn log tail of " + server.name() + ": "
-                    + LogFiles.of(server.data()).tear(context.random()));
+            Optional<String> tail =
+                    LogFiles.of(server.data().resolve(LogFiles.RAFT)).tear(context.random());
+            context.print("torn log tail of " + server.name() + ": " + tail.orElse("no room in the block"));
+            torn &= tail.isPresent();
             server.start();
         }
+        return killed.and(new Effect(torn, "a partial record was appended"));
     }
 }

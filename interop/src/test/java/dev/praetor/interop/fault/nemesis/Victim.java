@@ -12,11 +12,14 @@ enum Victim {
     FOLLOWER,
     ALL;
 
-    /** Returns the servers currently in this role, which may be none. */
+    /** Returns at least one server. During an election, it waits for the result. */
     List<ServerProcess> of(Cluster cluster, SplittableRandom random) {
         return switch (this) {
-            case LEADER -> cluster.leader().stream().toList();
-            case FOLLOWER -> cluster.follower(random).stream().toList();
+            case LEADER -> List.of(Tenure.awaitLeader(cluster));
+            case FOLLOWER -> {
+                List<ServerProcess> followers = cluster.without(Tenure.awaitLeader(cluster));
+                yield List.of(followers.get(random.nextInt(followers.size())));
+            }
             case ALL -> cluster.servers();
         };
     }
