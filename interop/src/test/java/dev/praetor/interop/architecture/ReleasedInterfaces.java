@@ -10,12 +10,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Reads {@code released/interfaces.txt}, which lists the commands, flags and Java API of release a75b792. Add lines to
- * it when a release adds to these interfaces, and never remove a line.
+ * Reads {@code released/interfaces.txt}, which lists the commands, flags, Java API and Spring properties of release
+ * b0d7d29. Add lines to it when a release adds to these interfaces, and never remove a line.
  */
 final class ReleasedInterfaces {
 
     private static final String RESOURCE = "/released/interfaces.txt";
+
+    /** These types cannot be loaded without Spring, so the starter's {@code ReleasedApiTest} checks them. */
+    private static final String NEEDS_SPRING =
+            "\\w+ dev.praetor.spring.(LoadBalancingInterceptor|PraetorAutoConfiguration).*";
 
     private ReleasedInterfaces() {}
 
@@ -24,7 +28,7 @@ final class ReleasedInterfaces {
         try (InputStream in = requireNonNull(ReleasedInterfaces.class.getResourceAsStream(RESOURCE), RESOURCE)) {
             List<String> entries = new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(line -> line.startsWith(kind + " "))
+                    .filter(line -> line.startsWith(kind + " ") && !line.matches(NEEDS_SPRING))
                     .map(line -> line.substring(kind.length() + 1))
                     .toList();
             assertThat(entries).as("%s entries in %s", kind, RESOURCE).isNotEmpty();

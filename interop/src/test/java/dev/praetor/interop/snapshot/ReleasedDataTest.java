@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that data from every release still loads: the data directories of a server and of a client agent, and a
  * snapshot. Each fixture also holds the last responses of that release. {@code first} is commit 8fc7e26; {@code second}
  * is commit 68434f4, with ACLs enabled; {@code third} is commit 30ddcf6, with history, key TTLs, a CA and peerings;
- * {@code fourth} is commit a75b792, with services without agents. {@code fourth-init} has its files from {@code init}
- * and {@code join}.
+ * {@code fourth} is commit a75b792, with services without agents; {@code fifth} is commit b0d7d29. The {@code -init}
+ * fixtures have their files from {@code init} and {@code join}, and the fifth's client agent does not gossip.
  */
 @Tag("slow")
 final class ReleasedDataTest {
@@ -61,7 +61,7 @@ final class ReleasedDataTest {
         return Snapshots.json(Snapshots.get(agent.url(), path).body());
     }
 
-    /** The third and fourth fixtures have two keys with the longest TTL, which is a year. */
+    /** The third and later fixtures have two keys with the longest TTL, which is a year. */
     private static boolean leasesHaveExpired() {
         return Instant.now().isAfter(Instant.parse("2027-12-28T09:00:00Z"));
     }
@@ -104,7 +104,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth"})
+    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth"})
     void serverKeepsItsDataAndRestoresTheSnapshot(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -145,7 +145,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth"})
+    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth"})
     void clientAgentKeepsItsServices(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -161,9 +161,10 @@ final class ReleasedDataTest {
         }
     }
 
-    @Test
-    void clusterFromInitKeepsItsIdentityAndMembers() throws IOException {
-        unpack("fourth-init");
+    @ParameterizedTest
+    @ValueSource(strings = {"fourth", "fifth"})
+    void clusterFromInitKeepsItsIdentityAndMembers(String release) throws IOException {
+        unpack(release + "-init");
         String token = "?token="
                 + Files.readString(directory.resolve("s1/management.token")).strip();
         try (TestAgent server = startEnrolled("s1", "server_rejoin_age_max = \"876000h\"")) {
@@ -177,7 +178,10 @@ final class ReleasedDataTest {
 
             // A server renews its expired certificate, but a client agent would have to join again.
             if (Instant.now().isBefore(Instant.parse("2027-03-29T00:00:00Z"))) {
-                try (TestAgent client = startEnrolled("c1", "retry_join = [\"" + server.lanAddress() + "\"]")) {
+                String address = release.equals("fourth")
+                        ? server.lanAddress()
+                        : String.valueOf(read(server, "/v1/status/leader"));
+                try (TestAgent client = startEnrolled("c1", "retry_join = [\"" + address + "\"]")) {
                     await().ignoreExceptions()
                             .untilAsserted(() -> assertThat(
                                             client.get("/v1/kv/after" + token).statusCode())
