@@ -68,7 +68,9 @@ final class DoctorTest {
         Files.delete(obstacle);
         Files.delete(c1.file("cluster/servers"));
         files.clears();
-        eventually(() -> assertThat(c1.doctor("").run("doctor").output()).contains("403", "operator:read"));
+        // If the server is slow, the agent decides from its ACL cache, and responds with 503 for a token that it lacks.
+        c1.doctor("").run("members");
+        assertThat(c1.doctor("").run("doctor").output()).contains("403", "operator:read");
 
         s3.configure("firewall", "serf_lan_allowed_cidrs = [\"127.0.0.3/32\"]").start();
         Fix gossip = s3.doctor().finds(Problem.GOSSIP_ISOLATED, "gossip port");
@@ -118,10 +120,9 @@ final class DoctorTest {
         server.close();
         assertThat(dns.addresses("s1.node.consul")).startsWith("127.");
         client.doctor().finds(Problem.NO_SERVER_KNOWN, "Rejoin a client agent");
-        eventually(
-                () -> assertThat(client.doctor(narrow).run("doctor").output()).contains("403", "operator:read"));
-        eventually(() -> assertThat(client.doctor("unknown").run("doctor").output())
-                .contains("503", "Cannot check the token", "Start the servers"));
+        assertThat(client.doctor(narrow).run("doctor").output()).contains("403", "operator:read");
+        assertThat(client.doctor("unknown").run("doctor").output())
+                .contains("503", "Cannot check the token", "Start the servers");
         Fix outage = client.doctor().finds(Problem.DNS_USES_LAST_RESULTS, "Start the servers");
         server.start();
         outage.clears();

@@ -38,6 +38,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.recovery.Disks;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +62,9 @@ public record DoctorEndpoint(
         FeatureChecks features,
         AgentMesh mesh) {
     private static final Duration SERVER_TIMEOUT = Duration.ofMillis(3500);
-    private static final Duration TOKEN_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The token is resolved while the server is called, because a late response suggests that this is slow too. */
+    private static final Duration TOKEN_TIMEOUT = SERVER_TIMEOUT.plusSeconds(1);
 
     public void register(Routes routes, Api api, AclGuard guard) {
         routes.get("/v1/praetor/doctor", "Check the local datacenter for problems")
@@ -90,9 +93,10 @@ public record DoctorEndpoint(
                 ? Reply.of(List.of())
                 : optional(guard.permissions(request)
                         .map(granted -> ProxyCheck.of(mesh.statuses(granted), mesh.localChecks())));
+        Reply<Permissions> token = within(TOKEN_TIMEOUT, Reply.done().then(_ -> guard.permissions(request)));
         return within(SERVER_TIMEOUT, api.router().call(RecoveryMethods.DOCTOR, call, common.caller(request)))
                 .map(RpcResponse::value)
-                .otherwise(cause -> withoutServers(request, guard, cause))
+                .otherwise(cause -> withoutServers(token, guard, cause))
                 .then(servers -> dns.then(found -> peerings.map(more -> concat(found, more)))
                         .then(found -> proxies.map(more -> concat(found, more)))
                         .then(found -> Reply.by(Thread::startVirtualThread, () -> diagnose(servers, found))))
@@ -104,7 +108,7 @@ public record DoctorEndpoint(
         return within(SERVER_TIMEOUT, check).otherwise(_ -> Reply.of(List.of()));
     }
 
-    private Reply<List<Finding>> withoutServers(Request request, AclGuard guard, Throwable cause) {
+    private Reply<List<Finding>> withoutServers(Reply<Permissions> token, AclGuard guard, Throwable cause) {
         String error = String.valueOf(cause.getMessage());
         if (ErrorCode.of(cause).isDenial()) {
             return Reply.failed(cause);
@@ -123,16 +127,14 @@ public record DoctorEndpoint(
                 features.heartbeats().filter(each -> each.problem() != null).orElse(observed));
         HttpError unverified =
                 new HttpError(503, "Cannot check the token. " + finding.message() + ". " + finding.fix());
-        return within(TOKEN_TIMEOUT, guard.permissions(request))
-                .otherwise(_ -> Reply.failed(unverified))
-                .map(permissions -> {
-                    // A denial by the down policy says nothing about the token, and would hide the outage.
-                    if (permissions.isFallback() && !permissions.allows(Resource.OPERATOR, Access.READ, "")) {
-                        throw unverified;
-                    }
-                    permissions.require(Resource.OPERATOR, Access.READ);
-                    return findings;
-                });
+        return token.otherwise(_ -> Reply.failed(unverified)).map(permissions -> {
+            // A denial by the down policy says nothing about the token, and would hide the outage.
+            if (permissions.isFallback() && !permissions.allows(Resource.OPERATOR, Access.READ, "")) {
+                throw unverified;
+            }
+            permissions.require(Resource.OPERATOR, Access.READ);
+            return findings;
+        });
     }
 
     private <T> Reply<T> within(Duration limit, Reply<T> reply) {
