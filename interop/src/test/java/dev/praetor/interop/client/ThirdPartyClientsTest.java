@@ -92,7 +92,7 @@ class ThirdPartyClientsTest {
         Path settings = directory.resolve("https.json");
         // The burst of blocking queries opens as many connections as it may, so a low limit saves handshakes.
         Files.writeString(settings, """
-            {"ports": {"https": %d}, "limits": {"http_max_conns_per_client": 10, "https_handshake_timeout": "1m"},
+            {"ports": {"https": %d}, "limits": {"http_max_conns_per_client": 10},
              "tls": {"https": {"verify_incoming": true,
              "ca_file": "%2$s/ca.pem", "cert_file": "%2$s/server.pem", "key_file": "%2$s/server-key.pem"}}}
             """.formatted(port, directory));

@@ -9,7 +9,6 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
-import dev.praetor.build.Seed;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.kv.DirEntryBuilder;
@@ -39,10 +38,7 @@ import org.junit.jupiter.api.Test;
 class WatchInterleavingTest {
 
     /** Enough to find a wake-up that is lost during registration; 100 are not. */
-    private static final int MANY = Integer.getInteger("praetor.interleavings", 400);
-
-    /** An interleaving takes 50 ms, so only the soak script explores as many in every scenario. */
-    private static final int SOME = Seed.rounds(MANY / 4, MANY);
+    private static final int INTERLEAVINGS = Integer.getInteger("praetor.interleavings", 400);
 
     private static final Bytes KEY = Bytes.of("k");
 
@@ -56,7 +52,7 @@ class WatchInterleavingTest {
 
     @Test
     void queryThatRacesWithAWriteIsWoken() {
-        explore(MANY, server -> {
+        explore(server -> {
             race(() -> server.read(before), () -> server.commit(second));
             server.assertResponses(after);
         });
@@ -64,7 +60,7 @@ class WatchInterleavingTest {
 
     @Test
     void queryThatRacesWithTheEvictionOfItsViewIsWoken() {
-        explore(SOME, server -> {
+        explore(server -> {
             server.read(before).cancel();
             server.sweep();
             race(() -> server.read(before), server::sweep);
@@ -75,7 +71,7 @@ class WatchInterleavingTest {
 
     @Test
     void queryThatRacesWithAStepDownIsReleased() {
-        explore(SOME, server -> {
+        explore(server -> {
             race(() -> server.read(before), server::stepDown);
             server.assertResponses(before);
         });
@@ -83,7 +79,7 @@ class WatchInterleavingTest {
 
     @Test
     void timeoutThatRacesWithAWriteRespondsOnce() {
-        explore(SOME, server -> {
+        explore(server -> {
             server.read(before);
             server.sweep();
             race(server::sweep, () -> server.commit(second));
@@ -94,7 +90,7 @@ class WatchInterleavingTest {
 
     @Test
     void cachedResultIsNeverOlderThanThePublishedState() {
-        explore(SOME, server -> {
+        explore(server -> {
             server.read(before).cancel();
             race(() -> server.commit(second), () -> {
                 server.seenIndex = server.snapshot().index();
@@ -111,10 +107,10 @@ class WatchInterleavingTest {
         return new Commit(machine.snapshot(), changes);
     }
 
-    private void explore(int interleavings, Consumer<Server> scenario) {
+    private void explore(Consumer<Server> scenario) {
         // Lincheck needs repeatable runs, so finish class loading and other lazy setup first.
         scenario.accept(new Server(first.state()));
-        Lincheck.runConcurrentTest(interleavings, () -> scenario.accept(new Server(first.state())));
+        Lincheck.runConcurrentTest(INTERLEAVINGS, () -> scenario.accept(new Server(first.state())));
     }
 
     private static void race(Runnable one, Runnable other) {
