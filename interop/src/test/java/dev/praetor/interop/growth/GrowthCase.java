@@ -34,6 +34,17 @@ record GrowthCase(Scenario scenario, List<String> grown, int factor) {
                 .toList();
     }
 
+    /** Returns each list and map that a scenario sets, alone and at its largest, in the first scenario that sets it. */
+    static Stream<GrowthCase> collections(List<Scenario> scenarios) {
+        Set<String> seen = new HashSet<>();
+        return scenarios.stream()
+                .flatMap(scenario -> of(
+                        scenario,
+                        single -> single.explicit() && single.collection() && seen.add(single.path()),
+                        (_, _) -> false))
+                .filter(growth -> growth.factor() == 100);
+    }
+
     private static Stream<GrowthCase> of(
             Scenario scenario, Predicate<Dimension> singles, BiPredicate<Dimension, Dimension> pairs) {
         List<Dimension> dimensions = scenario.dimensions();

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Grows the lists, maps and names of every RPC request and config entry, alone and in pairs. A server with a small heap
  * must serve or reject each request, configure a proxy, and restart, while probes and heartbeats keep running.
  *
- * <p>By default it runs a seeded sample. {@code -Dpraetor.growth=core} runs {@link GrowthCase#core}, and {@code all}
- * runs every pair. {@code -Dpraetor.growth.only=REGEX} selects among those by name, and
+ * <p>By default it runs every list and map that a scenario sets, and the pairs in {@link #KNOWN}. The seed decides
+ * only their order. {@code -Dpraetor.growth=core} runs {@link GrowthCase#core}, and {@code all} runs
+ * every pair. {@code -Dpraetor.growth.only=REGEX} selects among those by name, and
  * {@code -Dpraetor.growth.restart=N} restarts the server after every N cases.
  */
 @Tag("slow")
@@ -38,10 +38,8 @@ class GrowthTest {
 
     private static final long SEED = Seed.VALUE;
     private static final int RESTART_INTERVAL = Integer.getInteger("praetor.growth.restart", 200);
-    private static final int SAMPLED_PAIRS = 20;
-    private static final int SAMPLED_SINGLES = 60;
 
-    /** Products that have exhausted the heap. Every sample includes them. */
+    /** Products that have exhausted the heap. */
     private static final List<String> KNOWN = List.of(
             "failover service-resolver.failover.*.targets and service-resolver.subsets x100",
             "routing service-router.routes and service-splitter.splits x100",
@@ -121,33 +119,27 @@ class GrowthTest {
     }
 
     private List<GrowthCase> select() {
-        String scope = System.getProperty("praetor.growth", "sample");
-        assertThat(scope).isIn("sample", "core", "all");
+        String scope = System.getProperty("praetor.growth", "gate");
+        assertThat(scope).isIn("gate", "core", "all");
         Predicate<String> only =
                 Pattern.compile(System.getProperty("praetor.growth.only", "")).asPredicate();
         List<GrowthCase> cases = new ArrayList<>(
-                scope.equals("all")
-                        ? scenarios.all().stream().flatMap(GrowthCase::all).toList()
-                        : GrowthCase.core(scenarios.all()));
+                switch (scope) {
+                    case "all" ->
+                        scenarios.all().stream().flatMap(GrowthCase::all).toList();
+                    case "core" -> GrowthCase.core(scenarios.all());
+                    default -> gateCases();
+                });
         Collections.shuffle(cases, new Random(SEED));
-        return (scope.equals("sample") ? sample(cases) : cases.stream())
-                .filter(growth -> only.test(growth.toString()))
-                .toList();
+        return cases.stream().filter(growth -> only.test(growth.toString())).toList();
     }
 
-    private static Stream<GrowthCase> sample(List<GrowthCase> shuffled) {
-        List<GrowthCase> known = shuffled.stream()
+    private List<GrowthCase> gateCases() {
+        List<GrowthCase> known = GrowthCase.core(scenarios.all()).stream()
                 .filter(growth -> KNOWN.contains(growth.toString()))
                 .toList();
         assertThat(known).hasSameSizeAs(KNOWN);
-        return Stream.of(
-                        shuffled.stream()
-                                .filter(growth -> growth.grown().size() == 1)
-                                .limit(SAMPLED_SINGLES),
-                        shuffled.stream()
-                                .filter(growth -> growth.grown().size() == 2)
-                                .limit(SAMPLED_PAIRS),
-                        known.stream())
-                .flatMap(Function.identity());
+        return Stream.concat(GrowthCase.collections(scenarios.all()), known.stream())
+                .toList();
     }
 }
