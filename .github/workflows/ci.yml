@@ -25,7 +25,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # A test stage builds the project first.
+        # A test stage builds the project first. The gate omits `browser` to save time, but here it runs in parallel.
         stages: [lint, layering modules seeds, transcripts, browser, faults, end-to-end]
     steps:
       - name: Install git, without which the checkout has no history

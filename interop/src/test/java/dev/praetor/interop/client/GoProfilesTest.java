@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that {@code go tool pprof} can read the agent's profiles, as it can Consul's. */
 @Tag("slow")
+@Tag("soak")
 class GoProfilesTest {
 
     @TempDir

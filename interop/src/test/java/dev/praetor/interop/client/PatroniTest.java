@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Patroni manages two PostgreSQL servers with sessions and KV entries, and clients find the primary through DNS. */
 @Tag("slow")
+@Tag("soak")
 class PatroniTest {
 
     @TempDir

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * spring} profile builds it. To save a JVM, the green instance of {@code orders} is a web server in this process.
  */
 @Tag("slow")
+@Tag("soak")
 final class SpringBootExampleTest {
 
     private static final Path EXAMPLE = Executable.root().resolve("examples/spring-boot");

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * not been built.
  */
 @Tag("slow")
+@Tag("soak")
 class SpringCloudTest {
 
     private static final Path APPLICATION = Executable.root().resolve("interop/spring/target/application.jar");

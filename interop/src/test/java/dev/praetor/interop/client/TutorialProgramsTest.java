@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs Python programs typical of service discovery tutorials against the packaged binary. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@Tag("soak")
 class TutorialProgramsTest {
 
     private static final String CRASHED = "tutorial-crashed";

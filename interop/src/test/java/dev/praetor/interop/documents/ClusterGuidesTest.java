@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the guides on a cluster from {@code init} and {@code join}, with the tokens that they create. */
 @Tag("slow")
+@Tag("soak")
 final class ClusterGuidesTest {
 
     /** Returns all pages, or only the page selected with {@code -Dpraetor.document=NAME}. */

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README of {@code examples/postgresql} with the example's own files. */
 @Tag("slow")
+@Tag("soak")
 final class PostgresExampleTest {
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * agents, which already use RPC.
  */
 @Tag("slow")
+@Tag("soak")
 final class GoldenOverRpcTest {
 
     @TestFactory

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * launcher and the package scripts start child processes.
  */
 @Tag("slow")
+@Tag("soak")
 final class Arm64Test {
 
     @Test

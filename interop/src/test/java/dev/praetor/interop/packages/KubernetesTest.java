@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the image in pods under {@code runc}, without a kubelet. The checks are in {@code packages/kubernetes}. */
 @Tag("slow")
+@Tag("soak")
 final class KubernetesTest {
 
     @TempDir

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kubernetes.
  */
 @Tag("slow")
+@Tag("soak")
 final class HelmChartTrafficTest {
     private static final String ROOT = "11111111-1111-1111-1111-111111111111";
     private static final String NODE = "worker-virtual";
