@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
@@ -178,16 +179,28 @@ final class ReleasedDataTest {
 
             // A server renews its expired certificate, but a client agent would have to join again.
             if (Instant.now().isBefore(Instant.parse("2027-03-29T00:00:00Z"))) {
-                String address = release.equals("fourth")
-                        ? server.lanAddress()
-                        : String.valueOf(read(server, "/v1/status/leader"));
-                try (TestAgent client = startEnrolled("c1", "retry_join = [\"" + address + "\"]")) {
+                moveServer(server);
+                try (TestAgent client = startEnrolled("c1", "retry_interval = \"1s\"")) {
                     await().ignoreExceptions()
                             .untilAsserted(() -> assertThat(
                                             client.get("/v1/kv/after" + token).statusCode())
                                     .as(client::log)
                                     .isEqualTo(200));
                 }
+            }
+        }
+    }
+
+    /** Replaces the default ports in the client agent's files, where another program may be listening. */
+    private void moveServer(TestAgent server) throws IOException {
+        String rpcAddress = String.valueOf(read(server, "/v1/status/leader"));
+        try (Stream<Path> files = Files.walk(directory.resolve("c1"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.writeString(
+                        file,
+                        Files.readString(file)
+                                .replace("127.0.0.1:8300", rpcAddress)
+                                .replace("127.0.0.1:8301", server.lanAddress()));
             }
         }
     }
