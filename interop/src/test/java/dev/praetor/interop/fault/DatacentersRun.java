@@ -94,6 +94,8 @@ final class DatacentersRun {
                 two.stop();
                 Result result = new Result(List.of(one.evaluate(), two.evaluate()), violations, sites.packetLoss());
                 report(result);
+                primary.requireEqualReplicas(primary.servers());
+                secondary.requireEqualReplicas(secondary.servers());
                 return result;
             }
         }

@@ -3,6 +3,7 @@ package dev.praetor.interop.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.AgentEnvironment;
+import dev.praetor.interop.agent.ReplicaComparison;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.nemesis.Effect;
@@ -23,7 +24,7 @@ import java.util.SplittableRandom;
 
 /**
  * Runs clients against a cluster while injecting a list of faults one at a time. After each fault, every server must
- * vote and accept writes again.
+ * vote and accept writes again. At the end, all must have the same state.
  *
  * <p>The run fails unless every listed fault had its {@link Effect}. Drawing faults until a time is up would not work:
  * with a fixed seed, that always draws the same ones, and the machine's speed decides how many.
@@ -70,6 +71,7 @@ record FaultRun(String title, Layout layout, List<String> faults, long seed) {
             List<String> timelineViolations = timeline == null ? List.of() : timeline.evaluate();
             CheckResult checkResult = workload.evaluate();
             report(checkResult, recoveries);
+            cluster.requireEqualReplicas(cluster.servers());
             return new Result(checkResult, timelineViolations, agent == null ? List.of() : agent.violations());
         }
     }
@@ -89,6 +91,8 @@ record FaultRun(String title, Layout layout, List<String> faults, long seed) {
                                     effect.description(),
                                     recovery.toMillis()));
             cluster.awaitVoters(RECOVERY_LIMIT);
+            // A later fault may erase the traces of a repair.
+            cluster.servers().forEach(server -> ReplicaComparison.requireNoRepair(server.data()));
             if (effect.observed() || attempt == ATTEMPTS) {
                 effect.require(nemesis.name());
                 return recovery;

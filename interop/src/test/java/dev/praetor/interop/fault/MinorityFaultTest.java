@@ -44,6 +44,7 @@ final class MinorityFaultTest {
             for (int round = 0; round < Seed.rounds(5, 30); round++) {
                 FaultRun.inject(Nemeses.named("minority follower inbound"), cluster, context);
             }
+            cluster.requireEqualReplicas(cluster.servers());
         }
     }
 }

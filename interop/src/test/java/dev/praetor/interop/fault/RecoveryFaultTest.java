@@ -82,6 +82,7 @@ final class RecoveryFaultTest {
                     assertThat(operator.put(replaced, "/v1/kv/after", "").ok()).isTrue());
             assertThat(operator.get(replaced, "/v1/kv/before?stale&raw").body()).isEqualTo("kept");
 
+            cluster.requireEqualReplicas();
             freezeAndResumeAMajority(operator, List.of(first, survivors.get(1), replaced));
         }
     }
@@ -136,6 +137,7 @@ final class RecoveryFaultTest {
                 assertThat(operator.put(lost.getFirst(), "/v1/kv/back", "").ok())
                         .isTrue();
             });
+            cluster.requireEqualReplicas(lost);
         }
     }
 

@@ -70,6 +70,7 @@ final class ZoneLossFaultTest {
             Operator.eventually(() -> assertThat(
                             operator.get(replica, "/v1/kv/zones/?keys&stale").body())
                     .contains("before", "first", "second", "third"));
+            cluster.requireEqualReplicas();
         }
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.interop.agent.Profile;
+import dev.praetor.interop.agent.ReplicaComparison;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.Features;
@@ -83,6 +84,9 @@ final class RollingUpgradeTest {
         restartBehindSnapshot(first, current);
         assertFeatures(previousFeatures, first.agent(), client);
 
+        step("comparing one new server with two old ones");
+        compareReplicas(first, List.of());
+
         if (!previous.isFirst()) {
             step("an old follower installs a snapshot from a new leader");
             transferLeadership(first);
@@ -93,6 +97,7 @@ final class RollingUpgradeTest {
         step("upgrading the other servers");
         restart(second, current);
         assertFeatures(previousFeatures, first.agent(), second.agent(), client);
+        compareReplicas(first, followers);
         if (!(previousFeatures instanceof List<?> names && names.contains(Feature.TTL.name()))) {
             for (Server leader : List.of(first, last)) {
                 transferLeadership(leader);
@@ -103,6 +108,7 @@ final class RollingUpgradeTest {
         restart(last, current);
         assertFeatures(Features.SUPPORTED.stream().map(Feature::name).sorted().toList(), last.agent(), client);
         assertNothingIsLost();
+        compareReplicas(first, servers);
 
         if (previous.isFirst()) {
             step("no downgrade: the first release cannot read later Raft snapshots");
@@ -125,6 +131,19 @@ final class RollingUpgradeTest {
         assertKeyExpires();
         assertClusterOwnsRegistration();
         assertNothingIsLost();
+        compareReplicas(first, servers);
+    }
+
+    /** Servers of the previous release cannot be compared, which must not count as a difference. */
+    private void compareReplicas(Server upgraded, List<Server> agreeing) {
+        ReplicaComparison.requireAgreement(
+                () -> {
+                    // An old leader does not know the request.
+                    transferLeadership(upgraded);
+                    return client.put(ReplicaComparison.PATH, "").body();
+                },
+                agreeing.stream().map(Server::toString).toList());
+        servers.forEach(server -> ReplicaComparison.requireNoRepair(directory.resolve(server.toString())));
     }
 
     private static void assertTtlIsUnavailable(Server old, TestAgent... agents) {

@@ -1,5 +1,6 @@
 package dev.praetor.interop.fault.cluster;
 
+import dev.praetor.interop.agent.ReplicaComparison;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -336,6 +337,21 @@ public final class Cluster implements Closeable {
                                 voter.asPredicate());
             }
         }
+    }
+
+    /** Fails unless all running servers have the same state, and none has been repaired. */
+    public void requireEqualReplicas() throws IOException {
+        requireEqualReplicas(servers.stream().filter(ServerProcess::isAlive).toList());
+    }
+
+    /** Like {@link #requireEqualReplicas()}, if only some of the processes are members. */
+    public void requireEqualReplicas(List<ServerProcess> members) throws IOException {
+        try (HttpConnection connection = connect(members.getFirst(), ReplicaComparison.LIMIT)) {
+            ReplicaComparison.requireAgreement(
+                    () -> connection.put(ReplicaComparison.PATH, "").body(),
+                    members.stream().map(ServerProcess::name).toList());
+        }
+        members.forEach(server -> ReplicaComparison.requireNoRepair(server.data()));
     }
 
     private static boolean isWritableWithin(ServerProcess server, HttpConnection connection, Duration limit) {

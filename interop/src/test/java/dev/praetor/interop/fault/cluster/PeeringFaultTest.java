@@ -76,6 +76,7 @@ final class PeeringFaultTest {
             change(large, small);
             network.heal();
             assertConverges("leader kill during a cut link", large, small);
+            large.requireEqualReplicas();
         }
     }
 
