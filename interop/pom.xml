@@ -346,8 +346,6 @@
             <PRAETOR_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:CompileThresholdScaling=8 ${praetor.test.jvm}</PRAETOR_JAVA_OPTIONS>
             <!-- Maven has just built Praetor, and scanning the sources would slow down every command by a third. -->
             <PRAETOR_SKIP_BUILD>1</PRAETOR_SKIP_BUILD>
-            <!-- Keeps unpacked archives from training a cache in the background. -->
-            <PRAETOR_SKIP_USER_CACHE>1</PRAETOR_SKIP_USER_CACHE>
           </environmentVariables>
         </configuration>
         <!-- The tests are grouped by how much CPU time they need and how well they tolerate other load. Each group is a stage of .ci/run. -->

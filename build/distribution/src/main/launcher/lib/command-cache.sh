@@ -6,9 +6,8 @@
 # named command-KEY-SEAL.aot. The key identifies the jars and the JDK, but not their location. The seal is the file's own
 # size and timestamp, which reveal truncation and later writes.
 #
-# An archive includes a cache for the JDK that built it. If its name does not match, the first command creates one in the
-# user's cache directory, in the background. A cache is code, so only that user and root may be able to replace it.
-# shellcheck shell=sh disable=SC2154,SC3013,SC3067
+# An archive includes a cache for the JDK that built it. If its name does not match, commands run without a cache.
+# shellcheck shell=sh disable=SC2154,SC3013
 
 # describe GNU_FORMAT BSD_FORMAT FILE...: prints one line of metadata for each file.
 describe() {
@@ -47,50 +46,6 @@ find_sealed() {
     return 1
 }
 
-# Succeeds if no other user can change or replace a file. Checks from the root down, so that each directory is known to
-# be stable before its entries are read. In a sticky directory such as /tmp, only an entry's owner can replace it.
-is_private() {
-    while [ -n "${1%/*}" ]; do
-        set -- "${1%/*}" "$@"
-    done
-    owners=$(describe '%u:%A' '%u:%Sp' / "$@") || return 1
-    for owner in $owners; do
-        # In a user namespace, the root directory's owner stands for root.
-        case ${owner%:*} in
-            0 | "$user" | "${owners%%:*}") ;;
-            *) return 1 ;;
-        esac
-        case ${owner#*:} in
-            [d-]????-??-? | d????????t) ;;
-            *) return 1 ;;
-        esac
-    done
-}
-
-# Creates a directory unless it exists, and sets `directory` to its real path and `cache_file` to its cache, if any.
-open_user_directory() {
-    case $1 in
-        /*) [ -d "$1" ] || mkdir -m 700 "$1" ;;
-        *) return 1 ;;
-    esac
-    [ -O "$1" ] && [ -w "$1" ] && ! [ -L "$1" ] && directory=$(cd -P "$1" && pwd) || return 1
-    # In /tmp, another user could swap a link to one of this user's directories in and out between those checks.
-    [ "${directory##*/}" = "${1##*/}" ] || return 1
-    find_sealed "$directory"
-    is_private "${cache_file:-$directory}" && return
-    cache_file=''
-    return 1
-} 2>/dev/null
-
-# `sudo` may keep another user's HOME, where root must not leave files.
-find_user_directory() {
-    user=$(id -u) || return 1
-    parent=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
-    [ -d "$parent" ] || ! [ -O "${parent%/*}/" ] || mkdir -m 700 "$parent"
-    [ -O "$parent" ] && open_user_directory "$parent/praetor" && return
-    open_user_directory "${TMPDIR:-/tmp}/praetor-cache-$user"
-} 2>/dev/null
-
 # install_sealed FILE DIRECTORY: moves a new cache into place, unless the JVM rejects it or the installation has changed.
 install_sealed() {
     trained_key=$key
@@ -103,45 +58,10 @@ install_sealed() {
     mv "$1" "$2/$name"
 }
 
-# Creates the user's cache. The working directory is the lock. It outlasts a failure, which delays the next attempt.
-create_user_cache() {
-    umask 077
-    work=$directory/work-$key
-    find "$directory"/work-* -prune -mmin +30 -exec rm -rf {} +
-    # Training must not take the memory or the CPU time of an agent in a small container.
-    find_limits
-    [ "$memory" -ge 1024 ] && [ "$cpu" -ge 1000 ] && mkdir "$work" || return
-    case $jdk in
-        /*) ;;
-        *) jdk=$PWD/$jdk ;;
-    esac
-    cd "$work" || return
-    # shellcheck source=train.sh
-    . "$home/lib/train.sh"
-    priority='nice -n 10'
-    if find_sealed "$directory" || { train_commands_alone "$work" && install_sealed "$work/command.aot" "$directory"; }; then
-        rm -rf "$work"
-    fi
-    rm -f "$work"/*
-    # Keep the three newest caches.
-    # shellcheck disable=SC2012 # The names have no special characters.
-    cd "$directory" && ls -tc command-*.aot | sed 1,3d | xargs rm -f
-}
-
 # Sets `cache_file` to the cache to use, or fails. At first, it names the cache from `--make-cache` if there is one.
 find_command_cache() {
     is_current && return
-    compute_key || return
-    find_sealed "$home/cache" && return
-    [ -z "${PRAETOR_SKIP_USER_CACHE-}" ] && find_user_directory || return
-    [ -z "$cache_file" ] || return 0
-    # The job is not a child of the command, and closes the caller's pipes so that nothing waits for it.
-    (
-        exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
-        trap '' HUP
-        create_user_cache &
-    )
-    return 1
+    compute_key && find_sealed "$home/cache"
 }
 
 # Succeeds if `cache_file` comes from `--make-cache` with this JDK, and has not been written to since.
@@ -155,6 +75,7 @@ is_current() {
 make_command_cache() {
     cache=$home/cache cache_file=$home/cache/command.aot
     compute_key && lock_training || return 1
+    # shellcheck disable=SC2034 # abort_training reads them.
     step='' server='' peer='' dev='' client=''
     trap 'abort_training; exit 1' HUP INT TERM
     mkdir -p "$cache" && rm -f "$cache"/command-*.aot

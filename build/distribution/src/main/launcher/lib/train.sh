@@ -4,8 +4,6 @@
 
 # Keep CPU-specific machine code out of the caches. Java 25 does not validate it and crashes on an older CPU.
 any_processor='-XX:-AOTAdapterCaching -XX:-AOTStubCaching'
-# A command, such as `nice`, through which `run_java` starts Java.
-priority=''
 
 # Runs a command and waits for it. Unlike a foreground command, `wait` lets the shell handle a signal immediately.
 interruptible() {
@@ -63,7 +61,7 @@ start_trained() {
 # run_java ARGUMENT...: runs a class with the options of a command.
 run_java() {
     # shellcheck disable=SC2086
-    interruptible $priority "$jdk/bin/java" $flags $serial $command_flags $small_sizes "$libraries" -cp "$classpath" "$@"
+    interruptible "$jdk/bin/java" $flags $serial $command_flags $small_sizes "$libraries" -cp "$classpath" "$@"
 }
 
 # use_trained NAME PID PORT [PEER_PORT]: sends typical client traffic to an agent.

@@ -31,13 +31,13 @@ public final class Main {
             // Run shutdown hooks, which JVM tools need, for example to write a flight recording.
             System.exit(code);
         }
-        // System.exit scans all jars for a logger, which takes a quarter of a short command's run time.
+        // System.exit would set up a logger and run shutdown hooks, and a command needs neither.
         Runtime.getRuntime().halt(code);
     }
 
     /** Applies the settings of the whole JVM. The JDK reads each only once, so this must come first. */
     public static void configureJdk() {
-        JdkShortcuts.apply();
+        SecurityProviders.skipUnused();
         JdkNetworking.configure();
     }
 

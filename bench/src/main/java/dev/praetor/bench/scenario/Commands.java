@@ -53,7 +53,7 @@ public final class Commands {
                     times[each][run] = timeCommand(executables.get(each), command, agents.get(each));
                     cpuMicros[each] += ProcessMetrics.self().childCpuMicros() - before;
                     if (results.get(each).isEmpty()) {
-                        // An archive without a matching startup cache is slow only at first, which the mean would hide.
+                        // The mean would hide a cost that only the first command pays.
                         String first = scenario + ": first command, CPU";
                         results.get(each).add(new Measurement(first, "ms", cpuMicros[each] / 1e3, budget));
                     }

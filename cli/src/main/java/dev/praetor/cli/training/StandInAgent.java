@@ -35,7 +35,7 @@ import javax.security.auth.x500.X500Principal;
  */
 public final class StandInAgent {
 
-    /** Training runs at low priority, so a busy machine stretches it. The launcher's lock expires after 30 minutes. */
+    /** Generous, because a busy machine or a CPU limit stretches the training. */
     private static final Duration TRAINING_LIMIT = Duration.ofMinutes(25);
 
     private static final int READ_MILLIS = 30_000;

@@ -1,7 +1,6 @@
 package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
@@ -9,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -88,9 +86,7 @@ final class StartTest {
         // Like a copy that does not preserve timestamps, this makes the included cache unusable.
         run(directory, "sh", "-c", "touch lib/*.jar");
         assertThat(traceCommand()).doesNotContain(CACHED_TLS_CLASS);
-        await().atMost(Duration.ofMinutes(5))
-                .pollInterval(Duration.ofMillis(500))
-                .until(() -> run(directory, "ls", ".cache/praetor").matches("command-\\S+\n"));
+        run(directory, "./praetor", "--make-cache", "commands");
         assertThat(traceCommand()).contains(CACHED_TLS_CLASS);
     }
 
@@ -123,11 +119,10 @@ final class StartTest {
 
     /** Returns the classes that a command of the unpacked archive loads. */
     private String traceCommand() throws IOException, InterruptedException {
-        String environment = "HOME=$PWD XDG_CACHE_HOME= PRAETOR_SKIP_USER_CACHE= ";
         String options = "PRAETOR_JAVA_OPTIONS=-Xlog:class+load ";
         // The command sets up TLS and resolves the name before it finds the port closed.
         String command = "./praetor kv get -http-addr https://localhost:1 key || true";
-        return run(directory, "sh", "-c", environment + options + command);
+        return run(directory, "sh", "-c", options + command);
     }
 
     private static String run(Path directory, String... command) throws IOException, InterruptedException {
