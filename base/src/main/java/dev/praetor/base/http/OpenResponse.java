@@ -26,7 +26,7 @@ public final class OpenResponse {
         return head;
     }
 
-    /** Copies the body as it arrives, and flushes after each chunk. Do not call this after a {@code HEAD} request. */
+    /** Copies the body as it arrives, and flushes after each write. Do not call this after a {@code HEAD} request. */
     public void copyBody(OutputStream out, long maxBytes) throws IOException {
         reader.readBody(head, out, maxBytes);
     }

@@ -120,7 +120,7 @@ final class ResponseReader {
     }
 
     /**
-     * Copies the body to a stream as it arrives, and flushes the stream after each chunk. Do not call this for the
+     * Copies the body to a stream as it arrives, and flushes the stream after each write. Do not call this for the
      * response to a {@code HEAD} or {@code CONNECT} request.
      *
      * @param maxBytes the largest body to accept
@@ -144,7 +144,6 @@ final class ResponseReader {
         for (long size = chunkSize(); size > 0; size = chunkSize()) {
             copyExactly(size, out, allowed, maxBytes);
             allowed -= size;
-            out.flush();
             required(line(Line.CHUNK));
         }
         // The content is complete, so a server may close the connection here.
@@ -203,6 +202,7 @@ final class ResponseReader {
                 break;
             }
             out.write(buffer, 0, count);
+            out.flush();
             copied += count;
         }
         return copied;

@@ -29,12 +29,12 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
     /**
      * Reads a response.
      *
-     * @param sink if not null, receives the chunks of a successful response as they arrive, and the returned body is
-     *     empty; flushed after each chunk
+     * @param sink if not null, receives the body of a successful response as it arrives, and the returned body is
+     *     empty; flushed after each write
      */
     public static AgentResponse read(OpenResponse response, @Nullable OutputStream sink) throws IOException {
         ResponseHead head = response.head();
-        if (sink != null && head.code() == 200 && head.isChunked()) {
+        if (sink != null && head.code() == 200) {
             response.copyBody(sink, Long.MAX_VALUE);
             return new AgentResponse(head.code(), head.headers(), new byte[0]);
         }

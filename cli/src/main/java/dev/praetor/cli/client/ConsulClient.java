@@ -59,7 +59,7 @@ public final class ConsulClient {
         return send("GET", target, new byte[0], null);
     }
 
-    /** Streams a successful response to {@code sink}, flushing after each chunk. The returned body is then empty. */
+    /** Streams a successful response to {@code sink}, flushing after each write. The returned body is then empty. */
     public AgentResponse get(Target target, OutputStream sink) throws ClientException {
         return send("GET", target, new byte[0], sink);
     }

@@ -49,7 +49,7 @@ public final class StreamedDownload {
             ConsulClient client, Target target, Pipe.SinkChannel pipe, AtomicReference<@Nullable String> error) {
         try (OutputStream sink = Channels.newOutputStream(pipe)) {
             try {
-                sink.write(client.get(target, sink).requireSuccess().body());
+                client.get(target, sink).requireSuccess();
             } catch (ClientException failure) {
                 error.set(failure.getMessage());
             }

@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** cli.md section 2.1, rows maint, monitor and reload. */
 class MaintenanceCommandsTest {
@@ -124,6 +126,22 @@ class MaintenanceCommandsTest {
             assertThat(run.out())
                     .isEqualTo("a line\n\nRemote side ended the monitor! Check that the agent is still running.\n");
             assertThat(run.code()).isEqualTo(1);
+        }
+    }
+
+    /** A reverse proxy may change how the end of the body is marked. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Connection: close", "Content-Length: 1000"})
+    void printsAStreamWithoutChunksAsItArrives(String header) throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            Run run = Run.start("127.0.0.1:" + server.getLocalPort(), "monitor");
+            try (Socket client = server.accept()) {
+                String response = "HTTP/1.1 200 OK\r\n" + header + "\r\n\r\na line\n";
+                client.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
+                await().until(() -> run.out().equals("a line\n"));
+            }
+            await().until(run::hasExited);
+            assertThat(run.out()).contains("Remote side ended the monitor!");
         }
     }
 

@@ -140,10 +140,9 @@ final class Capture {
         Thread.ofVirtual().name(name).start(() -> {
             AppendingStream sink = new AppendingStream(directory, file);
             try {
-                byte[] rest = agent.get(target(path), sink).requireSuccess().body();
-                sink.write(rest, 0, rest.length);
+                agent.get(target(path), sink).requireSuccess();
                 result.complete("");
-            } catch (ClientException | IOException e) {
+            } catch (ClientException e) {
                 result.complete(String.valueOf(e.getMessage()));
             }
         });

@@ -52,16 +52,12 @@ public final class SnapshotSaveCommand implements Command {
         try (UnverifiedFile unverified = new UnverifiedFile(name)) {
             Target target = requests.read(PATH, terminal);
             try (Progress progress = Progress.start(terminal, done -> "Saving snapshot: " + Progress.bytes(done, 0))) {
-                unverified.write(client.get(target, progress.counting(unverified))
-                        .requireSuccess()
-                        .body());
+                client.get(target, progress.counting(unverified)).requireSuccess();
             } catch (ClientException e) {
                 return terminal.fail(
                         unverified.error().isEmpty()
                                 ? "Error saving snapshot: " + e.getMessage()
                                 : "Error writing unverified snapshot file: " + unverified.error());
-            } catch (IOException notWritten) {
-                return terminal.fail("Error writing unverified snapshot file: " + notWritten.getMessage());
             }
             long index;
             try {
