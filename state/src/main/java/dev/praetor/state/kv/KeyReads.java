@@ -32,12 +32,14 @@ public final class KeyReads {
     /**
      * Returns the prefix that a blocking list watches: its own or, while that is empty, the nearest non-empty parent
      * folder. Consul similarly wakes on siblings of a missing prefix (semantics.md row 1.9), and clients depend on it.
-     * Spring Cloud polls its prefixes in turn on one thread, including missing ones for unused profiles.
+     * Spring Cloud polls its prefixes in turn on one thread, including missing ones for unused profiles. A prefix
+     * with tombstones, such as a drained queue, is not missing and watches only itself.
      */
     public static Bytes watchedPrefix(StateReader state, Bytes prefix) {
         byte[] row = KeyTables.rowKey(Scope.LOCAL, prefix);
         int sharedLength = state.table(KeyTables.KEYS).rows().commonPrefixLength(row) - (row.length - prefix.length());
-        if (sharedLength >= prefix.length()) {
+        if (sharedLength >= prefix.length()
+                || state.table(KeyTables.TOMBSTONES).rows().mark(row) != 0) {
             return prefix;
         }
         int end = Math.max(sharedLength, 0);

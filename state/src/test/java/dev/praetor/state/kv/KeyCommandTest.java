@@ -125,6 +125,16 @@ class KeyCommandTest {
                 .isEqualTo(Bytes.of("config/"));
     }
 
+    @Test
+    void emptiedPrefixWatchesOnlyItself() {
+        machine.key("set", "queue/job", "v");
+        machine.key("delete", "queue/job", "");
+        machine.key("set", "other", "v");
+        ListEntries drained = ListEntries.in(machine.snapshot(), Bytes.of("queue/"));
+        assertThat(drained.interest()).isEqualTo(new Interest.Prefix(Scope.LOCAL, Bytes.of("queue/")));
+        assertThat(machine.indexOf(drained)).isEqualTo(2);
+    }
+
     /** Looking up each folder from the root would take hours here. */
     @Test
     void deepMissingPrefixWatchesTheNearestNonEmptyParent() {
