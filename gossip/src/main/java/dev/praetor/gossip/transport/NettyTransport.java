@@ -1,6 +1,7 @@
 package dev.praetor.gossip.transport;
 
 import dev.praetor.base.socket.SleepingEventLoopGroup;
+import dev.praetor.base.socket.TcpOptions;
 import dev.praetor.base.time.Clock;
 import dev.praetor.gossip.swim.Transport;
 import io.netty.bootstrap.Bootstrap;
@@ -136,13 +137,10 @@ public final class NettyTransport implements Transport {
     }
 
     private Channel bindStreams(InetSocketAddress bindAddress) throws IOException {
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(group)
+        ServerBootstrap bootstrap = TcpOptions.server(group)
                 .channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
-                .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
@@ -231,11 +229,9 @@ public final class NettyTransport implements Transport {
             Consumer<ExchangeResult> done) {
         OutgoingExchange exchange = new OutgoingExchange(to, expectResponse, timeout, done);
         prepare(exchange, message, bytes -> {
-            Bootstrap bootstrap = new Bootstrap()
-                    .group(group)
+            Bootstrap bootstrap = TcpOptions.client(group)
                     .channel(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
-                    .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                    .option(ChannelOption.TCP_NODELAY, true);
+                    .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT);
             exchange.start(bootstrap, bytes, channels);
         });
     }

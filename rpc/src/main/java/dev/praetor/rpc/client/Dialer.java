@@ -1,6 +1,7 @@
 package dev.praetor.rpc.client;
 
 import dev.praetor.base.socket.Dial;
+import dev.praetor.base.socket.TcpOptions;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.ServerAddress;
@@ -119,12 +120,9 @@ public final class Dialer {
 
     private void connect(
             InetSocketAddress address, Duration limit, EventLoop loop, DialListener listener, Consumer<Channel> setUp) {
-        Bootstrap bootstrap = new Bootstrap()
-                .group(loop)
+        Bootstrap bootstrap = TcpOptions.client(loop)
                 .channel(loops.channel())
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) limit.toMillis())
                 .handler(new ChannelInboundHandlerAdapter());
         ChannelFuture connecting = source == null

@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.SocketErrors;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.socket.TcpOptions;
 import dev.praetor.base.time.Clock;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.RpcObserver;
@@ -86,14 +87,10 @@ public final class ServerPort implements AutoCloseable {
      * @throws IOException if the address cannot be bound
      */
     public InetSocketAddress bind(InetSocketAddress address) throws IOException {
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(loops.group())
+        ServerBootstrap bootstrap = TcpOptions.server(loops.group())
                 .channel(loops.serverChannel())
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(new Acceptor());
         try {
             Channel listener = bootstrap.bind(address).sync().channel();

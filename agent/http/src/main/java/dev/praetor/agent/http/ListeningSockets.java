@@ -1,5 +1,6 @@
 package dev.praetor.agent.http;
 
+import dev.praetor.base.socket.TcpOptions;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -33,6 +34,7 @@ public final class ListeningSockets {
     private final boolean epoll = Epoll.isAvailable();
     private final EventLoopGroup group;
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private boolean accepting = true;
 
     /**
      * @param group the event loops: epoll if available, otherwise NIO
@@ -53,10 +55,7 @@ public final class ListeningSockets {
      * @throws IOException with the system's message if the address cannot be bound
      */
     public InetSocketAddress bind(InetSocketAddress address, ServerBootstrap server) throws IOException {
-        server.channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childOption(ChannelOption.SO_KEEPALIVE, true);
+        TcpOptions.server(group, server).channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
         return (InetSocketAddress) listen(address, server).localAddress();
     }
 
@@ -67,7 +66,7 @@ public final class ListeningSockets {
      */
     public void bind(Path socket, UnixSocketFile owner, ServerBootstrap server) throws IOException {
         UnixSocketFile.clear(socket);
-        server.channel(epoll ? EpollServerDomainSocketChannel.class : NioServerDomainSocketChannel.class);
+        server.group(group).channel(epoll ? EpollServerDomainSocketChannel.class : NioServerDomainSocketChannel.class);
         SocketAddress address = epoll ? new DomainSocketAddress(socket.toString()) : UnixDomainSocketAddress.of(socket);
         try {
             listen(address, server);
@@ -78,7 +77,8 @@ public final class ListeningSockets {
     }
 
     private Channel listen(SocketAddress address, ServerBootstrap server) throws IOException {
-        server.group(group).childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT);
+        server.option(ChannelOption.AUTO_READ, accepting)
+                .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT);
         try {
             Channel channel = server.bind(address).sync().channel();
             open.add(channel);
@@ -89,6 +89,12 @@ public final class ListeningSockets {
         } catch (Exception cause) {
             throw new IOException(cause.getMessage(), cause);
         }
+    }
+
+    /** Sets whether current and future sockets accept connections, or leave them waiting in the kernel's backlog. */
+    void setAccepting(boolean accepting) {
+        this.accepting = accepting;
+        open.forEach(channel -> channel.config().setAutoRead(accepting));
     }
 
     /** Stops accepting connections and leaves existing ones open. Does not block. */

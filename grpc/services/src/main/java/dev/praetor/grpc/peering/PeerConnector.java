@@ -8,6 +8,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.socket.Deadline;
 import dev.praetor.base.socket.HostPort;
 import dev.praetor.base.socket.Lookup;
+import dev.praetor.base.socket.TcpOptions;
 import dev.praetor.base.time.Timers;
 import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.ServerTls;
@@ -18,7 +19,6 @@ import dev.praetor.base.tls.TlsOptions;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.rpc.Loops;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -108,10 +108,8 @@ final class PeerConnector {
         SslHandler tls = new SslHandler(engine);
         tls.setHandshakeTimeoutMillis(handshakeTimeout.toMillis() * (slow.remove(address) ? SLOW_HANDSHAKE_FACTOR : 1));
         Loops group = loops();
-        ChannelFuture connecting = new Bootstrap()
-                .group(group.group())
+        ChannelFuture connecting = TcpOptions.client(group.group())
                 .channel(group.channel())
-                .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
                 .handler(new ChannelInboundHandlerAdapter())
                 .connect(target);

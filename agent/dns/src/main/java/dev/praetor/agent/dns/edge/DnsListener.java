@@ -1,6 +1,7 @@
 package dev.praetor.agent.dns.edge;
 
 import dev.praetor.base.socket.SleepingEventLoopGroup;
+import dev.praetor.base.socket.TcpOptions;
 import dev.praetor.base.time.Clock;
 import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.Bootstrap;
@@ -225,12 +226,9 @@ final class DnsListener implements AutoCloseable {
      * @throws IOException if the address cannot be bound
      */
     InetSocketAddress bindTcp(InetSocketAddress address) throws IOException {
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(group)
+        ServerBootstrap bootstrap = TcpOptions.server(group)
                 .channel(transport.listener())
-                .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(32 * 1024, 128 * 1024))
                 .childHandler(new Acceptor());
         return bind(bootstrap, address);
