@@ -272,13 +272,14 @@ class AgentTest {
         try (Agent _ = Agent.start(config(port, ""), ID, hostContext())) {
             send(port, "PUT", "/v1/agent/check/pass/zz?token=secret", "");
             send(port, "GET", "/v1/kv/absent", "");
+            assertThat(send(port, "GET", "/v1/acl/token/self?stale", "")).isEqualTo("ACL support disabled");
             send(port, "PUT", "/v1/kv/app%3Ftoken=secret?flags=x", "");
             await().untilAsserted(() -> assertThat(log.toString(StandardCharsets.UTF_8))
                     .contains("/v1/kv/app?token=<hidden>?flags=x")
                     .contains("[ERROR] agent.http: Request error: method=PUT url=/v1/agent/check/pass/zz?token=<hidden>"
                             + " from=")
                     .contains(" error=\"Unknown check ID \\\"zz\\\".")
-                    .doesNotContain("secret", "absent"));
+                    .doesNotContain("secret", "absent", "token/self"));
         } finally {
             tap.close();
         }

@@ -7,6 +7,7 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
+import dev.praetor.model.error.ErrorCode;
 import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,7 +48,9 @@ public final class HttpTelemetry implements RequestObserver {
 
     @Override
     public void failed(Request request, String pattern, String escapedPath, String query, String error) {
-        log.atError()
+        // Commands such as `kv export` look up their token to find out whether ACLs are enabled.
+        boolean expected = escapedPath.equals("/v1/acl/token/self") && ErrorCode.parse(error) == ErrorCode.ACL_DISABLED;
+        (expected ? log.atDebug() : log.atError())
                 .addKeyValue("method", request.method())
                 .addKeyValue("url", LoggedUrl.of(request, pattern, escapedPath, query))
                 .addKeyValue("from", from(request))
