@@ -35,7 +35,7 @@ def request(port, method, path, body=None):
         raise Unavailable(repr(error)) from error
     finally:
         connection.close()
-    # An agent that has not found a server yet denies every token.
+    # An agent that reaches no server denies the tokens that it has not cached.
     if response.status >= 500 or "primary-dc-down" in text:
         raise Unavailable(f"{response.status} {text}")
     assert response.status == 200, f"{path}: {response.status} {text}"

@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * A running agent. Each feature registers its own routes and {@link Lifecycle} actions. Created and closed by a single
  * owner.
  *
- * <p>The HTTP port opens while the server is still starting; requests that need the server wait for it.
+ * <p>The HTTP ports are bound early, but connections wait until the core has started and the stored registrations are
+ * loaded. Otherwise a client would get 404 for a service that the agent is about to restore.
  */
 public final class Agent implements AutoCloseable {
 

@@ -104,6 +104,12 @@ record ClientCore(
                 new ClientReads.Servers(
                         new CountedRouter(router, agent.metrics), dialer, connectionPool, servers, servers),
                 GrpcTelemetry.ofClient(agent.metrics));
+        RemoteTokenResolver tokens = new RemoteTokenResolver(
+                config.remoteAcls(),
+                new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, agent.blocking),
+                () -> AclLookup.EMPTY,
+                agent.access.observer(),
+                time.clock());
         return new ClientCore(
                 loops,
                 connectionPool,
@@ -113,12 +119,7 @@ record ClientCore(
                 peering,
                 reads,
                 new SnapshotClient(servers, new SnapshotDialer(dialer)::open, agent.blocking),
-                new RemoteTokenResolver(
-                        config.remoteAcls(),
-                        new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, agent.blocking),
-                        () -> AclLookup.EMPTY,
-                        agent.access.observer(),
-                        time.clock())::of);
+                FirstServerGate.around(tokens, agent, gossip));
     }
 
     @Override

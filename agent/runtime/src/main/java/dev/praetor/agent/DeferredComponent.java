@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A component that may still be starting when the HTTP port opens. Callers wait until it is available. Thread-safe. */
+/** A component that may still be starting when others need it. Callers wait until it is available. Thread-safe. */
 final class DeferredComponent<T> {
 
     private volatile @Nullable T created;
@@ -52,7 +52,7 @@ final class DeferredComponent<T> {
         return Objects.requireNonNull(created, "component has not started yet");
     }
 
-    /** Publishes the component and completes all waiters on this thread. Call only once. */
+    /** Publishes the component and completes all waiters on this thread. Repeating the call has no effect. */
     void complete(T component) {
         List<PendingReply<T>> all;
         synchronized (this) {

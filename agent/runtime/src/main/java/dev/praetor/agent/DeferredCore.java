@@ -11,8 +11,8 @@ import dev.praetor.protocol.snapshot.SnapshotService;
 import java.io.InputStream;
 
 /**
- * Forwards RPCs and snapshot requests to the core, holding them while it starts so that the HTTP port can open early.
- * Thread-safe.
+ * Forwards RPCs and snapshot requests to the core, holding them while it starts so that the rest of the agent
+ * can start meanwhile. Thread-safe.
  */
 record DeferredCore(DeferredComponent<Core> core) implements Router, SnapshotService {
 

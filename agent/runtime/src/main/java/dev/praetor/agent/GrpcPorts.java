@@ -68,7 +68,7 @@ final class GrpcPorts {
         Supplier<Methods> methods =
                 () -> agent.core.created().publicMethods(new DnsQuery(dns, agent.tokens::ofGrpcDns), mesh);
         GrpcPorts ports = new GrpcPorts(agent, http, methods);
-        agent.lifecycle.onStart(Start.CORE, ports::open);
+        agent.lifecycle.onStart(Start.SERVE, ports::open);
         agent.lifecycle.onStop(Stop.SERVICES, ports::close);
     }
 

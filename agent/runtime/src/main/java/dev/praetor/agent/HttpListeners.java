@@ -60,7 +60,9 @@ final class HttpListeners {
         HttpServer server =
                 new HttpServer(agent.routes, settings, new HttpTelemetry(agent.metrics), audit, agent.clock, shared);
         HttpListeners listeners = new HttpListeners(server, agent.config, agent.tls::https);
+        server.setAccepting(false);
         agent.lifecycle.onStart(Start.LISTEN, () -> listeners.open(agent.config.network()));
+        agent.lifecycle.onStart(Start.SERVE, () -> server.setAccepting(true));
         agent.lifecycle.onStop(Stop.LISTEN, server::stopListening);
         agent.lifecycle.onStop(Stop.ANNOUNCE, listeners::logStopping);
         agent.lifecycle.onStop(Stop.TRANSPORTS, server::close);

@@ -26,6 +26,8 @@ final class Lifecycle {
         DEFINITIONS,
         CORE,
         SYNC,
+        /** The local state is complete, so clients may see and change it. */
+        SERVE,
         WATCH,
         JOIN
     }

@@ -170,6 +170,11 @@ public final class HttpServer implements AutoCloseable {
         listeners.bind(socket, owner, bootstrap(tls));
     }
 
+    /** Sets whether the listeners accept connections, which is the default, or leave them waiting. */
+    public void setAccepting(boolean accepting) {
+        listeners.setAccepting(accepting);
+    }
+
     private ServerBootstrap bootstrap(@Nullable Supplier<ServerTls> tls) {
         return new ServerBootstrap()
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)

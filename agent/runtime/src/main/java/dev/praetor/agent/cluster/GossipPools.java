@@ -377,6 +377,10 @@ public final class GossipPools implements AutoCloseable {
                 rediscovery.start();
             }
         });
+        if (pools.lan() instanceof HeartbeatPool heartbeats) {
+            // Heartbeats are retried much sooner than the join.
+            heartbeats.whenAccepted(() -> lanJoin.succeeded(1));
+        }
     }
 
     /** Runs the callback of {@link #join}, because another route has reached a member. Thread-safe and idempotent. */

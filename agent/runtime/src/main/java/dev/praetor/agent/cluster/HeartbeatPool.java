@@ -57,6 +57,7 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
 
     private final AtomicBoolean resolving = new AtomicBoolean();
     private final Queue<PendingReply<Integer>> joins = new ConcurrentLinkedQueue<>();
+    private final PendingReply<Void> accepted = new PendingReply<>();
     private final PendingReply<Void> left = new PendingReply<>();
 
     private volatile @Nullable HeartbeatSender sender;
@@ -95,6 +96,11 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
         return started;
     }
 
+    /** Runs an action once a response has shown the agent as a member, even if a join failed before. Call only once. */
+    void whenAccepted(Runnable action) {
+        accepted.whenDone(_ -> action.run());
+    }
+
     /** Returns why the last round of heartbeats failed, or an empty string if a server has responded since. */
     public String error() {
         return error;
@@ -113,6 +119,7 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
         } else if (response.status() == HeartbeatAgent.ALIVE) {
             wasMember = true;
             completeJoins(new Outcome.Success<>(1));
+            accepted.complete(Outcome.done());
         }
     }
 

@@ -40,6 +40,7 @@ public final class RetryJoin {
     private final Runnable attempted;
     private final Consumer<String> exhausted;
     private final AtomicBoolean wasAttempted = new AtomicBoolean();
+    private final AtomicBoolean hasSucceeded = new AtomicBoolean();
     private final AtomicReference<@Nullable Runnable> onJoined = new AtomicReference<>();
 
     @GuardedBy("this")
@@ -104,16 +105,21 @@ public final class RetryJoin {
         }
         join.apply(plan.addresses()).whenDone(outcome -> {
             switch (outcome) {
-                case Outcome.Success<Integer>(Integer reached) -> {
-                    LOG.atInfo()
-                            .addKeyValue("cluster", plan.cluster())
-                            .addKeyValue("num_agents", reached)
-                            .log("Join cluster completed. Synced with initial agents");
-                    complete();
-                }
+                case Outcome.Success<Integer>(Integer reached) -> succeeded(reached);
                 case Outcome.Failure<Integer>(Throwable cause) -> failed(String.valueOf(cause.getMessage()));
             }
         });
+    }
+
+    /** Like {@link #complete}, but also logs the success once, because scripts wait for that line. */
+    void succeeded(int reached) {
+        if (!plan.addresses().isEmpty() && !hasSucceeded.getAndSet(true)) {
+            LOG.atInfo()
+                    .addKeyValue("cluster", plan.cluster())
+                    .addKeyValue("num_agents", reached)
+                    .log("Join cluster completed. Synced with initial agents");
+        }
+        complete();
     }
 
     private void failed(String reason) {

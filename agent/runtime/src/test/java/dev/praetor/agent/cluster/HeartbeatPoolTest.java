@@ -126,4 +126,18 @@ class HeartbeatPoolTest {
     void agentThatNeverJoinedLeavesAtOnce() {
         assertThat(future(pool.leave())).isCompleted();
     }
+
+    @Test
+    void reportsTheFirstAcceptedHeartbeatAfterAFailedJoin() {
+        AtomicInteger accepted = new AtomicInteger();
+        pool.whenAccepted(accepted::incrementAndGet);
+        CompletableFuture<Integer> joined = join();
+        pool.failed("refused");
+        respond(HeartbeatAgent.NONE);
+        assertThatThrownBy(joined::join).hasRootCauseMessage("refused");
+        assertThat(accepted).hasValue(0);
+        respond(HeartbeatAgent.ALIVE);
+        respond(HeartbeatAgent.ALIVE);
+        assertThat(accepted).hasValue(1);
+    }
 }

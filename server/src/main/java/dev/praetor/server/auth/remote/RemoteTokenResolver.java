@@ -9,6 +9,8 @@ import dev.praetor.model.acl.ACLRole;
 import dev.praetor.model.acl.ACLRoleCodec;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenCodec;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.RpcException;
@@ -114,6 +116,11 @@ public final class RemoteTokenResolver {
             observer.resolved(start);
             return permissions;
         });
+    }
+
+    /** Returns whether a token that is not cached gets access while no server responds. */
+    public boolean allowsWhenDown() {
+        return downPermissions.allows(Resource.AGENT, Access.READ, "");
     }
 
     static RpcException tooLong(String token) {
