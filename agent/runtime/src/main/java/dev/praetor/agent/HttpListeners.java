@@ -5,6 +5,7 @@ import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.audit.AuditLog;
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.http.HttpServer;
@@ -57,8 +58,8 @@ final class HttpListeners {
         agent.lifecycle.onStart(Start.LISTEN, () -> audit.open(agent.config.settings()));
         agent.lifecycle.onStop(Stop.AUDIT, audit::close);
         EventLoopGroup shared = agent.sharedLoop == null ? null : agent.sharedLoop.group();
-        HttpServer server =
-                new HttpServer(agent.routes, settings, new HttpTelemetry(agent.metrics), audit, agent.clock, shared);
+        HttpTelemetry telemetry = new HttpTelemetry(agent.metrics, agent.config.get(AclKeys.ENABLED));
+        HttpServer server = new HttpServer(agent.routes, settings, telemetry, audit, agent.clock, shared);
         HttpListeners listeners = new HttpListeners(server, agent.config, agent.tls::https);
         server.setAccepting(false);
         agent.lifecycle.onStart(Start.LISTEN, () -> listeners.open(agent.config.network()));

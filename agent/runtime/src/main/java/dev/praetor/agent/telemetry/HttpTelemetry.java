@@ -7,7 +7,6 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
-import dev.praetor.model.error.ErrorCode;
 import java.net.InetAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,10 +26,12 @@ public final class HttpTelemetry implements RequestObserver {
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE", "HEAD", "OPTIONS", "PATCH");
 
     private final Metrics metrics;
+    private final boolean aclsEnabled;
     private final ConcurrentMap<String, ConcurrentMap<String, Sample>> times = new ConcurrentHashMap<>();
 
-    public HttpTelemetry(Metrics metrics) {
+    public HttpTelemetry(Metrics metrics, boolean aclsEnabled) {
         this.metrics = metrics;
+        this.aclsEnabled = aclsEnabled;
     }
 
     @Override
@@ -49,7 +50,7 @@ public final class HttpTelemetry implements RequestObserver {
     @Override
     public void failed(Request request, String pattern, String escapedPath, String query, String error) {
         // Commands such as `kv export` look up their token to find out whether ACLs are enabled.
-        boolean expected = escapedPath.equals("/v1/acl/token/self") && ErrorCode.parse(error) == ErrorCode.ACL_DISABLED;
+        boolean expected = !aclsEnabled && escapedPath.equals("/v1/acl/token/self");
         (expected ? log.atDebug() : log.atError())
                 .addKeyValue("method", request.method())
                 .addKeyValue("url", LoggedUrl.of(request, pattern, escapedPath, query))
