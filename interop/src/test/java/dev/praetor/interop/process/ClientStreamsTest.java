@@ -310,7 +310,7 @@ final class ClientStreamsTest {
                 .anyMatch(line -> line.matches(name + " [1-9].*"));
     }
 
-    private static void signal(TestAgent agent, String name) throws IOException, InterruptedException {
+    static void signal(TestAgent agent, String name) throws IOException, InterruptedException {
         assertThat(new ProcessBuilder(
                                 "sh",
                                 "-c",

@@ -14,6 +14,9 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.server.members.ServerFailover;
 import dev.praetor.server.route.ServerClient;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +59,27 @@ public final class ClientReads implements AutoCloseable {
     private final Router dnsRouter;
     private final ServerOutage outage;
     private final @Nullable StreamedHealth streamed;
-    private final @Nullable LastResults lastResults;
+    private final @Nullable OutageCopies outageCopies;
 
     public ClientReads(RuntimeConfig config, Context agent, Servers servers, GrpcObserver observer) {
         ServerProbe probe = ServerProbe.over(servers.connections(), agent.datacenter());
         outage = new ServerOutage(servers.current(), servers.all(), probe, agent.timers(), agent.random());
-        Router remote = outage.observing(servers.router());
+        boolean enabled = config.get(RpcKeys.USE_LOCAL_READS);
+        boolean deniesInOutage =
+                config.get(AclKeys.ENABLED) && config.remoteAcls().downPolicy().equals("deny");
+        SeenIndexes seen = new SeenIndexes(agent.datacenter(), agent.clock());
+        Router observed = outage.observing(enabled ? seen.observing(servers.router()) : servers.router());
+        OutageCopies copies = enabled && !deniesInOutage
+                ? new OutageCopies(
+                        agent,
+                        observed,
+                        seen,
+                        config.remoteAcls().ttls().token(),
+                        HeapShare.LAST_DNS_RESULTS.bytes(),
+                        outage::isOngoing)
+                : null;
+        outageCopies = copies;
+        Router remote = copies == null ? observed : copies.observingWrites(observed);
         streamed = config.get(RpcKeys.USE_STREAMING_BACKEND)
                 ? new StreamedHealth(
                         remote,
@@ -73,28 +91,32 @@ public final class ClientReads implements AutoCloseable {
                         agent.random(),
                         observer)
                 : null;
-        boolean enabled = config.get(RpcKeys.USE_LOCAL_READS);
-        boolean deniesInOutage =
-                config.get(AclKeys.ENABLED) && config.remoteAcls().downPolicy().equals("deny");
-        LastResults last = enabled && !deniesInOutage
-                ? new LastResults(
-                        agent,
-                        new TokenWatches(remote, agent.datacenter(), agent.timers()),
-                        config.remoteAcls().ttls().token(),
-                        HeapShare.LAST_DNS_RESULTS.bytes(),
-                        outage::isOngoing)
-                : null;
-        lastResults = last;
         Router forDns;
         if (enabled && streamed != null) {
-            LocalReads local = new LocalReads(streamed, probe, agent, last == null ? _ -> {} : last::forget);
+            streamed.onState((key, state, bytes) -> {
+                seen.note(key, state.index(), state.instances());
+                if (copies != null) {
+                    copies.streamed(key, state, bytes);
+                }
+            });
+            LocalReads local = new LocalReads(
+                    streamed, probe, agent, seen, aclTtl(config), copies == null ? _ -> {} : copies::forget);
             router = local;
             forDns = local::callForDns;
         } else {
             router = streamed == null ? remote : streamed;
             forDns = router;
         }
-        dnsRouter = last == null ? forDns : new DnsFallback(forDns, last, outage, agent);
+        dnsRouter = copies == null ? forDns : new DnsFallback(forDns, copies, outage, agent);
+    }
+
+    private static Duration aclTtl(RuntimeConfig config) {
+        return config.get(AclKeys.ENABLED)
+                ? Collections.max(List.of(
+                        config.remoteAcls().ttls().token(),
+                        config.remoteAcls().ttls().policy(),
+                        config.remoteAcls().ttls().role()))
+                : Duration.ZERO;
     }
 
     public Router router() {
@@ -117,8 +139,8 @@ public final class ClientReads implements AutoCloseable {
         if (streamed != null) {
             streamed.close();
         }
-        if (lastResults != null) {
-            lastResults.close();
+        if (outageCopies != null) {
+            outageCopies.close();
         }
     }
 }

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -60,6 +61,7 @@ final class HealthView {
     private final Context context;
     private final byte[] request;
     private final Supplier<Reply<?>> query;
+    private final ObjLongConsumer<KnownInstances> onState;
     private final BiConsumer<HealthView, Status> onEnd;
 
     @GuardedBy("this")
@@ -130,12 +132,19 @@ final class HealthView {
      * Creates a view that has no stream yet.
      *
      * @param query reads the same service with the same token, without a stream
+     * @param onState gets each state and its estimated size, before any reader does
      * @param onEnd notified once of why the view has ended
      */
-    HealthView(Context context, byte[] request, Supplier<Reply<?>> query, BiConsumer<HealthView, Status> onEnd) {
+    HealthView(
+            Context context,
+            byte[] request,
+            Supplier<Reply<?>> query,
+            ObjLongConsumer<KnownInstances> onState,
+            BiConsumer<HealthView, Status> onEnd) {
         this.context = context;
         this.request = request;
         this.query = query;
+        this.onState = onState;
         this.onEnd = onEnd;
     }
 
@@ -183,14 +192,10 @@ final class HealthView {
             if (!charge(DECODED_SIZE_FACTOR * materialized.encodedSize(), complete)) {
                 end(TOO_LARGE);
             } else if (complete) {
-                publish(
-                        new KnownInstances(
-                                materialized.index(),
-                                new InstanceSet(materialized.instances(), materialized.threshold()),
-                                context.memory()),
-                        !hasSnapshot,
-                        Objects.requireNonNull(origin),
-                        message.length);
+                InstanceSet instances = new InstanceSet(materialized.instances(), materialized.threshold());
+                KnownInstances next = new KnownInstances(materialized.index(), instances, context.memory());
+                onState.accept(next, DECODED_SIZE_FACTOR * materialized.encodedSize());
+                publish(next, !hasSnapshot, Objects.requireNonNull(origin), message.length);
             } else {
                 live = null;
             }

@@ -58,6 +58,10 @@ final class KnownInstances {
         return index;
     }
 
+    InstanceSet instanceSet() {
+        return instances;
+    }
+
     List<CheckServiceNode> instances() {
         return instances.instances();
     }

@@ -60,9 +60,17 @@ final class LocalReads implements Router {
 
     /**
      * @param streams owns the views, and handles all other calls. Closing it stops this router too
+     * @param seen must observe the responses and events of {@code streams}
+     * @param aclTtl how long the agent may cache outdated permissions
      * @param onDenied gets the token of a stream that a server has rejected
      */
-    LocalReads(StreamedHealth streams, ServerProbe probe, ClientReads.Context agent, Consumer<String> onDenied) {
+    LocalReads(
+            StreamedHealth streams,
+            ServerProbe probe,
+            ClientReads.Context agent,
+            SeenIndexes seen,
+            Duration aclTtl,
+            Consumer<String> onDenied) {
         this.streams = streams;
         this.datacenter = agent.datacenter();
         this.clock = agent.clock();
@@ -76,7 +84,9 @@ final class LocalReads implements Router {
                 streams,
                 origin -> contacts.computeIfAbsent(origin, key -> new StreamContact(key, probe, agent.clock())),
                 writes,
-                agent.permissions());
+                seen,
+                agent.permissions(),
+                aclTtl);
         timers.schedule(REVIEW_INTERVAL, this::review);
     }
 
@@ -223,6 +233,7 @@ final class LocalReads implements Router {
                 view.view().unpin();
                 remove(key, view);
             } else if (live != null) {
+                view.verifyIfDue(live, clock.nanoTime());
                 inUse.add(live.origin());
             }
         });

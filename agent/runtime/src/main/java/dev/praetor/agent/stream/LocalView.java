@@ -9,15 +9,19 @@ import dev.praetor.grpc.subscribe.LeaderContact;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
+import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -32,6 +36,15 @@ final class LocalView {
     /** The minimum time between two reference reads. */
     private static final Duration REFERENCE_INTERVAL = Duration.ofSeconds(1);
 
+    /** The age of a reference read from which the next review repeats it. */
+    private static final Duration VERIFY_AGE = Duration.ofSeconds(20);
+
+    /** The age from which it no longer counts. */
+    private static final Duration MAX_REFERENCE_AGE = Duration.ofSeconds(40);
+
+    /** A view closes after this many differences in a row. A single one usually means that an event was under way. */
+    private static final int MAX_DIFFERENCES = 3;
+
     /** How often HTTP reads check the token's permissions, which the agent caches for {@code acl.token_ttl}. */
     private static final Duration PERMISSIONS_INTERVAL = Duration.ofSeconds(10);
 
@@ -43,16 +56,20 @@ final class LocalView {
             StreamedHealth streams,
             Function<ServerStreams.Origin, StreamContact> contacts,
             RecentWrites writes,
-            LocalPermissions permissions) {}
+            SeenIndexes seen,
+            LocalPermissions permissions,
+            Duration aclTtl) {}
 
     /**
-     * The result of an unfiltered read from a server, which shows that the token may make the read at all.
+     * An unfiltered read from a server that agreed with the view. It also shows that the token may make the read at all.
      *
      * @param snapshot the stream's snapshot that preceded the read. A change of permissions causes a new one
      * @param form {@code null} if ACLs hid instances, or there was no memory for it
-     * @param empty whether the read returned no instances
+     * @param viewIndex the index of the view at the comparison. A concurrent reader may still hold an earlier state
+     * @param seen the sequence of the newest {@link SeenIndexes.Mark} that the view is known to include
      */
-    private record Reference(int snapshot, @Nullable ServerForm form, boolean empty) {}
+    private record Reference(
+            int snapshot, @Nullable ServerForm form, long index, long viewIndex, long seen, long sentAt) {}
 
     private final Context context;
     private final ViewKey key;
@@ -63,12 +80,19 @@ final class LocalView {
     private final AtomicBoolean referencing = new AtomicBoolean();
     private volatile long referencedAt;
     private volatile long permissionsAt;
-    private volatile boolean seesAll;
+    private volatile int permissionsSnapshot;
+
+    /** The snapshot for which ACLs can hide no instance from the token, or 0. */
+    private volatile int seesAllIn;
+
     private volatile @Nullable Reference reference;
     private volatile RecentWrites.@Nullable Verdict verdict;
 
     @GuardedBy("this")
     private long charged;
+
+    @GuardedBy("this")
+    private int differences;
 
     @GuardedBy("this")
     private boolean released;
@@ -98,13 +122,19 @@ final class LocalView {
             return null;
         }
         LeaderContact contact = context.contacts().apply(live.origin()).within(maxStale(request, forDns), now);
-        KnownInstances state = forDns ? permitted(live, now) : exact(live, now);
-        if (contact == null || state == null) {
+        Reference known = reference(live, now);
+        KnownInstances state = known == null ? null : forDns ? live.state() : exact(live, known, now);
+        if (contact == null || known == null || state == null) {
             // The first reads of a snapshot always miss, however many there are.
             missed.add(referencing.get() ? 0 : 1);
             return null;
         }
         if (mayLackWrite(state, now)) {
+            return null;
+        }
+        if (!includes(context.seen().latest(), live, known)) {
+            // The reference read is the only extra cost, and a miss counts as half a read.
+            missed.add(readReference(live, now) ? 2 : 0);
             return null;
         }
         RpcResponse<IndexedCheckServiceNodes> shared;
@@ -130,32 +160,27 @@ final class LocalView {
         return (forDns || bound.isPositive()) && bound.compareTo(limit) < 0 ? bound : limit;
     }
 
-    private @Nullable KnownInstances permitted(HealthView.Live live, long now) {
-        Reference known = reference(live, now);
-        if (known == null) {
-            return null;
-        }
-        // Older Consul servers return no proxies to a token that cannot read their destination, but do stream them.
-        if (key.connect() && known.empty() && !live.state().instances().isEmpty()) {
-            readReference(live.snapshot(), now);
-            return null;
-        }
-        return live.state();
+    /** Returns whether the view has every change of its service up to a mark. */
+    private static boolean includes(SeenIndexes.Mark mark, HealthView.Live live, @Nullable Reference known) {
+        return live.state().index() >= mark.index()
+                || (known != null
+                        && known.snapshot() == live.snapshot()
+                        && live.state().index() >= known.viewIndex()
+                        && known.seen() >= mark.sequence());
     }
 
-    private @Nullable KnownInstances exact(HealthView.Live live, long now) {
-        checkPermissions(now);
-        Reference known = reference(live, now);
+    private @Nullable KnownInstances exact(HealthView.Live live, Reference known, long now) {
+        checkPermissions(live.snapshot(), now);
         // The index of an empty result moves without an event.
-        if (known == null
-                || known.form() == null
-                || !seesAll
+        if (known.form() == null
+                || seesAllIn != live.snapshot()
+                || live.state().index() < known.index()
                 || live.state().instances().isEmpty()) {
             return null;
         }
         KnownInstances exact = live.state().inForm(known.form());
         if (exact == null) {
-            readReference(live.snapshot(), now);
+            readReference(live, now);
         }
         return exact;
     }
@@ -168,52 +193,99 @@ final class LocalView {
 
     private @Nullable Reference reference(HealthView.Live live, long now) {
         Reference known = reference;
-        if (known != null && known.snapshot() == live.snapshot()) {
+        if (known != null
+                && known.snapshot() == live.snapshot()
+                && now - known.sentAt() < MAX_REFERENCE_AGE.toNanos()) {
             return known;
         }
-        readReference(live.snapshot(), now);
+        readReference(live, now);
         return null;
     }
 
-    private void readReference(int snapshot, long now) {
-        if (now - referencedAt < REFERENCE_INTERVAL.toNanos() || !referencing.compareAndSet(false, true)) {
-            return;
+    /** Compares the view with a server, unless that happened recently. */
+    void verifyIfDue(HealthView.Live live, long now) {
+        if (now - referencedAt >= VERIFY_AGE.toNanos()) {
+            readReference(live, now);
         }
-        referencedAt = now;
-        context.streams()
-                .query(key)
-                .map(response -> setReference(snapshot, response.value()))
-                .whenDone(_ -> referencing.set(false));
     }
 
-    private synchronized boolean setReference(int snapshot, IndexedCheckServiceNodes read) {
-        HealthView.Live live = view.live();
-        if (released || live == null) {
+    /** Returns whether a read was sent. */
+    private boolean readReference(HealthView.Live live, long now) {
+        if (now - referencedAt < REFERENCE_INTERVAL.toNanos() || !referencing.compareAndSet(false, true)) {
             return false;
         }
+        referencedAt = now;
+        SeenIndexes.Mark mark = context.seen().latest();
+        context.streams()
+                .query(key, stale -> includes(mark, live, reference) ? stale : reaching(mark, live, stale))
+                .map(response -> compare(live, response.value(), mark, now))
+                .whenDone(outcome -> {
+                    referencing.set(false);
+                    if (outcome instanceof Outcome.Success<Boolean>(Boolean trusted) && !trusted) {
+                        view.close();
+                    }
+                });
+        return true;
+    }
+
+    /** A follower that lags as much as the view would agree with it. */
+    private QueryOptionsBuilder reaching(SeenIndexes.Mark mark, HealthView.Live live, QueryOptionsBuilder stale) {
+        return context.contacts().apply(live.origin()).supportsMinIndex()
+                ? stale.minAppliedIndex(new MinIndex(mark.index()))
+                : stale.allowStale(false);
+    }
+
+    /** Makes a read the reference if it agrees with the view. Returns false if the view must be wrong. */
+    private synchronized boolean compare(
+            HealthView.Live before, IndexedCheckServiceNodes read, SeenIndexes.Mark mark, long sentAt) {
+        HealthView.Live live = view.live();
+        if (released || live == null || live.snapshot() != before.snapshot()) {
+            return true;
+        }
+        List<CheckServiceNode> instances = Lists.orEmpty(read.nodes());
+        if (!ServerForm.agree(instances, live.state().instances())
+                && !ServerForm.agree(instances, before.state().instances())) {
+            reference = null;
+            return ++differences < MAX_DIFFERENCES;
+        }
+        differences = 0;
         ServerForm form = read.meta().resultsFilteredByAcls()
                 ? null
-                : new ServerForm(Lists.orEmpty(read.nodes()), live.state().instances());
+                : new ServerForm(instances, live.state().instances());
         HeapPool memory = context.streams().memory();
         memory.release(charged);
         boolean fits = form != null && memory.tryReserve(form.bytes());
         charged = fits && form != null ? form.bytes() : 0;
         reference = new Reference(
-                snapshot, fits ? form : null, Lists.orEmpty(read.nodes()).isEmpty());
+                live.snapshot(),
+                fits ? form : null,
+                read.meta().index(),
+                live.state().index(),
+                mark.sequence(),
+                sentAt);
         return true;
     }
 
     /** A stream does not say that it hides an instance, so only a token from which none can be hidden is served. */
-    private void checkPermissions(long now) {
+    private void checkPermissions(int snapshot, long now) {
+        if (snapshot > permissionsSnapshot) {
+            // A change of permissions causes a new snapshot, but reaches the agent's ACL cache only later.
+            permissionsAt = now
+                    - PERMISSIONS_INTERVAL.toNanos()
+                    + (snapshot > 1 ? context.aclTtl().toNanos() : 0);
+            permissionsSnapshot = snapshot;
+        }
         if (now - permissionsAt < PERMISSIONS_INTERVAL.toNanos()) {
             return;
         }
         permissionsAt = now;
         context.permissions()
                 .of(key.token())
-                .whenDone(outcome -> seesAll = outcome instanceof Outcome.Success<Permissions>(Permissions granted)
-                        && !granted.isFallback()
-                        && canReadAll(granted.authorizer()));
+                .whenDone(outcome -> seesAllIn = outcome instanceof Outcome.Success<Permissions>(Permissions granted)
+                                && !granted.isFallback()
+                                && canReadAll(granted.authorizer())
+                        ? snapshot
+                        : 0);
     }
 
     private boolean canReadAll(Authorizer authorizer) {

@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
@@ -58,6 +59,23 @@ final class ServerForm {
             total += ROW_BYTES + HeapSize.of(row.node()) + HeapSize.of(row.service());
         }
         bytes = total;
+    }
+
+    /** Returns whether two lists have the same versions of the same instances and checks, in any order and form. */
+    static boolean agree(List<CheckServiceNode> read, List<CheckServiceNode> streamed) {
+        return read.size() == streamed.size() && versions(read).equals(versions(streamed));
+    }
+
+    private static Map<Version, Map<String, Long>> versions(List<CheckServiceNode> instances) {
+        Map<Version, Map<String, Long>> versions = new HashMap<>();
+        for (CheckServiceNode instance : instances) {
+            Map<String, Long> checks = new HashMap<>();
+            Lists.orEmpty(instance.checks())
+                    .forEach(check ->
+                            checks.put(check.checkId(), check.raftIndex().modifyIndex()));
+            versions.put(Version.of(instance), checks);
+        }
+        return versions;
     }
 
     long bytes() {

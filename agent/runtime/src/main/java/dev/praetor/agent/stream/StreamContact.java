@@ -35,6 +35,7 @@ final class StreamContact {
     private final Clock clock;
     private final AtomicBoolean asking = new AtomicBoolean();
     private volatile long askedAt;
+    private volatile boolean supportsMinIndex;
     private volatile @Nullable Confirmation confirmed;
 
     StreamContact(ServerStreams.Origin origin, ServerProbe probe, Clock clock) {
@@ -61,6 +62,11 @@ final class StreamContact {
             return null;
         }
         return new LeaderContact(Duration.ofNanos(Math.max(0, now - last.leaderSeenAt())), last.knownLeader());
+    }
+
+    /** Returns whether the server is known to honor a read's minimum index. Consul's servers ignore it. */
+    boolean supportsMinIndex() {
+        return supportsMinIndex;
     }
 
     /** Counts from the request, because the response may have been delayed for any time. */
@@ -97,6 +103,7 @@ final class StreamContact {
         @Override
         public void ended(Status status) {
             if (reported != null) {
+                supportsMinIndex = true;
                 response.succeed(reported);
             } else if (status.code() == Code.INVALID_ARGUMENT) {
                 // Consul's servers and older ones reject the request. That confirms the connection, and an RPC does the

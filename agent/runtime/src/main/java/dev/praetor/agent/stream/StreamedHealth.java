@@ -28,6 +28,7 @@ import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,6 +69,13 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private final ConcurrentMap<ViewKey, HealthView> views = new ConcurrentHashMap<>();
     private volatile long disabledUntil = System.nanoTime();
     private volatile boolean closed;
+    private volatile StateListener listener = (_, _, _) -> {};
+
+    /** Gets each new state of a view and its estimated size in bytes, before any reader does. */
+    @FunctionalInterface
+    interface StateListener {
+        void streamed(ViewKey key, KnownInstances state, long bytes);
+    }
 
     /**
      * Creates a router that opens streams on demand.
@@ -209,7 +217,11 @@ public final class StreamedHealth implements Router, AutoCloseable {
             return null;
         }
         HealthView created = new HealthView(
-                context, key.request(datacenter), () -> query(key), (view, status) -> ended(key, view, status));
+                context,
+                key.request(datacenter),
+                () -> query(key, UnaryOperator.identity()),
+                (state, bytes) -> listener.streamed(key, state, bytes),
+                (view, status) -> ended(key, view, status));
         HealthView other = views.putIfAbsent(key, created);
         if (other != null) {
             memory.release(key.bytes());
@@ -219,9 +231,20 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return created;
     }
 
-    /** Reads all instances of a view from a server. */
-    Reply<RpcResponse<IndexedCheckServiceNodes>> query(ViewKey key) {
-        return delegate.call(HealthMethods.SERVICE_NODES, key.query(datacenter), Caller.SELF);
+    /** Sets the listener. Call this before the first read. */
+    void onState(StateListener stateListener) {
+        listener = stateListener;
+    }
+
+    /** Reads all instances of a view from a server, with a stale read unless {@code consistency} changes that. */
+    Reply<RpcResponse<IndexedCheckServiceNodes>> query(ViewKey key, UnaryOperator<QueryOptionsBuilder> consistency) {
+        ServiceSpecificRequest stale = key.query(datacenter);
+        QueryOptions options =
+                consistency.apply(QueryOptionsBuilder.from(stale.options())).build();
+        return delegate.call(
+                HealthMethods.SERVICE_NODES,
+                ServiceSpecificRequestBuilder.from(stale).options(options).build(),
+                Caller.SELF);
     }
 
     /** Returns the memory that all views share. */

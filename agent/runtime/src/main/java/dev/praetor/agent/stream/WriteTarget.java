@@ -119,12 +119,18 @@ record WriteTarget(int node, int serviceId, int checkId, int service, int destin
     private static WriteTarget check(String node, HealthCheck check) {
         return check.serviceId().isEmpty()
                 ? node(node)
-                : new WriteTarget(hash(node), hash(check.serviceId()), hash(check.checkId()), NONE, NONE);
+                : new WriteTarget(
+                        hash(node), hash(check.serviceId()), hash(check.checkId()), hash(check.serviceName()), NONE);
     }
 
     /** The catalog ignores the case of names. */
     private static int hash(String name) {
         return name.isEmpty() ? NONE : name.toLowerCase(Locale.ROOT).hashCode() | Integer.MIN_VALUE;
+    }
+
+    /** Returns whether the write may have changed this node itself. */
+    boolean isNode(String name) {
+        return node == hash(name) && serviceId == NONE;
     }
 
     /** Returns whether the write may have changed a service that has these instances. */

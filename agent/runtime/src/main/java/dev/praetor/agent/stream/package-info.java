@@ -2,16 +2,20 @@
  * Streams service health to client agents and serves queries from the resulting views (wire-grpc.md sections 4 and 5).
  * {@link dev.praetor.agent.stream.ClientReads} puts the parts together.
  *
+ * <p>The agent learns about a service from streams, from responses that it forwards and from its own writes, in no
+ * particular order. It must not serve a local copy once it knows of something newer. {@code SeenIndexes} therefore notes
+ * the index of each response and event before any client gets it, and copies are compared with that.
+ *
  * <h2>Local reads</h2>
  *
  * <p><b>Problem.</b> A <em>view</em> holds the instances of one service as one token sees them, and a stream keeps it up
  * to date. Serving stale reads from it saves the RPC, but a stream says less than a response does. It is silent both when
- * nothing changes and when its server is frozen, it omits hidden instances without saying so, and it lags behind a write
- * that the same agent has just made.
+ * nothing changes and when its server is frozen, it omits hidden instances without saying so, and it lags behind
+ * responses on other connections. Consul's servers also omit some events, such as a grant to the anonymous token.
  *
  * <p><b>Invariant.</b> A local response is one that a stale read from a server could have returned, is no older than its
- * last contact says, and includes the agent's own writes. {@code LocalView} serves a read only if all of these hold, and
- * sends it to a server otherwise:
+ * last contact says, and includes what the agent has seen or written. {@code LocalView} serves a read only if all of these
+ * hold, and sends it to a server otherwise:
  *
  * <ol>
  *   <li>The stream is open and has delivered its snapshot. A change of permissions ends the stream.
@@ -19,28 +23,43 @@
  *       ({@code StreamContact}).
  *   <li>No recent write of this agent affects the view, or the view has reached that write's index
  *       ({@code RecentWrites}).
- *   <li>A <em>reference read</em>, an ordinary unfiltered query with the same token, has succeeded since the snapshot.
+ *   <li>A <em>reference read</em>, an ordinary unfiltered query with the same token, has recently agreed with the
+ *       view's current snapshot. It is repeated periodically, and repeated differences close the view.
+ *   <li>The view has reached the highest index that the agent has seen, or the reference read came from a server that
+ *       had. The second case is the usual one, because a view's index moves only when its own service changes.
  *   <li>For HTTP only: ACLs can hide no instance from the token, and the reference read contained the current version of
  *       every node and service ({@code ServerForm}).
  * </ol>
  *
  * <p><b>States.</b> A service is counted, has a view, or pauses after one; {@code ViewPolicy} decides. Blocking queries
- * share the same view, and keep it open by their own rule.
+ * share the same view, and keep it open by their own rule. They follow the stream without these conditions, as in
+ * Consul, because the next event wakes them.
  *
  * <p><b>Alternatives that fail.</b> Any successful RPC cannot count as contact, because streams stay on their server
  * when RPCs move to another. HTTP/2 pings say nothing about the leader, and Consul's servers close a connection that
  * sends them more often than every 15 seconds. Confirming each view with its own query costs as much as the reads, for an
- * agent that reads hundreds of services a few times a minute each.
+ * agent that reads hundreds of services a few times a minute each. An index per service cannot order views, because a
+ * response such as the list of all checks does not say which services lost an instance.
  *
  * <h2>DNS during an outage</h2>
  *
- * <p>Views cannot cover an outage, because rarely read services have none. {@code DnsFallback} therefore records every
- * result, and uses it only while {@code ServerOutage} finds that no server responds. The invariant is that a reachable
- * server always decides what a token may see. A timeout on the read itself would break that, because a read is also slow
- * if one server is frozen or another datacenter is far away.
+ * <p>Views cannot cover an outage, because rarely read services have none. {@code OutageCopies} therefore keeps one
+ * {@code IndexedCopy} per service and token, which shares the view's instances if there is a view. Without one, it holds
+ * the results of the service's lookups, all at the same index. The agent cannot derive those from one unfiltered read,
+ * because a response does not contain the protect threshold.
+ *
+ * <p>A copy is <em>outdated</em> once the agent has seen a higher index for its service or one of its nodes, or has made a
+ * catalog write that affects it. It is then not served, and is read again in the background. If that result is too old as
+ * well, the leader decides, because a restore lowers indexes. The rule for views would be too strict here: any unrelated
+ * change just before an outage would disable all of DNS. The price is that a copy misses a removal that the agent saw only
+ * as a row missing from a list.
+ *
+ * <p>{@code DnsFallback} uses a copy only while {@code ServerOutage} finds that no server responds, so a reachable server
+ * always decides what a token may see. A timeout on the read itself would break that, because a read is also slow if one
+ * server is frozen or another datacenter is far away.
  *
  * <p>No server can reject a token during an outage, so the agent must learn of a deletion beforehand.
- * {@code TokenWatches} does that.
+ * {@code CopyTokens} and {@code TokenWatches} do that.
  */
 @NullMarked
 package dev.praetor.agent.stream;

@@ -2,6 +2,8 @@ package dev.praetor.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
@@ -9,27 +11,36 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
-import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.IndexedHealthChecks;
+import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
+import dev.praetor.model.request.ChecksInStateRequest;
+import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySource;
 import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.QueryMethods;
+import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
@@ -81,6 +92,9 @@ final class DnsFallbackTest {
     private final List<PendingReply<?>> tokenReads = new ArrayList<>();
     private ServerOutage outage;
     private DnsFallback dns;
+    private OutageCopies copies;
+    private Router http;
+    private long index = 1;
 
     @BeforeEach
     void start() {
@@ -108,13 +122,11 @@ final class DnsFallbackTest {
                 timers,
                 new Random(1));
         outage = new ServerOutage(() -> current, all, probe, timers, agent.random());
-        LastResults results = new LastResults(
-                agent,
-                new TokenWatches(this::readToken, "dc1", timers),
-                Duration.ofSeconds(30),
-                50_000,
-                outage::isOngoing);
-        dns = new DnsFallback(outage.observing(this::callServer), results, outage, agent);
+        SeenIndexes seen = new SeenIndexes("dc1", clock);
+        Router servers = outage.observing(seen.observing(this::callServer));
+        copies = new OutageCopies(agent, servers, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
+        http = copies.observingWrites(servers);
+        dns = new DnsFallback(http, copies, outage, agent);
     }
 
     private static RpcException unknownToken() {
@@ -124,11 +136,21 @@ final class DnsFallbackTest {
     /** A read of a killed server is held, so it fails no sooner than one of a frozen server. */
     @SuppressWarnings("unchecked")
     private <Q, R> Reply<RpcResponse<R>> callServer(Method<Q, R> method, Q request, Caller caller) {
+        if (request instanceof ACLTokenGetRequest) {
+            return readToken();
+        }
         PendingReply<RpcResponse<R>> reply = new PendingReply<>();
-        Node node = new NodeBuilder().node("N1").address(address).build();
-        Object found = request instanceof PreparedQueryExecuteRequest
-                ? method.replyCodec().zero()
-                : new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, null, null)), META);
+        Object found = request instanceof ServiceSpecificRequest
+                ? new IndexedCheckServiceNodes(
+                        instances(), QueryMetaBuilder.from(META).index(index).build())
+                : request instanceof ChecksInStateRequest
+                        ? new IndexedHealthChecks(
+                                List.of(new HealthCheckBuilder()
+                                        .node("n1")
+                                        .raftIndex(new RaftIndex(1, index))
+                                        .build()),
+                                META)
+                        : method.replyCodec().zero();
         if (health.get(current) == Health.UP) {
             timers.schedule(readTime, () -> {
                 if (authorizer == null) {
@@ -141,7 +163,12 @@ final class DnsFallbackTest {
         return reply;
     }
 
-    private <Q, R> Reply<RpcResponse<R>> readToken(Method<Q, R> method, Q request, Caller caller) {
+    private List<CheckServiceNode> instances() {
+        return List.of(new CheckServiceNode(
+                new NodeBuilder().node("N1").address(address).build(), null, null));
+    }
+
+    private <R> Reply<RpcResponse<R>> readToken() {
         PendingReply<RpcResponse<R>> reply = new PendingReply<>();
         tokenReads.add(reply);
         return reply;
@@ -196,6 +223,92 @@ final class DnsFallbackTest {
         assertThat(resolve("db", 0)).contains("not resolved in the past hour");
         timers.advance(Duration.ofHours(3));
         assertThat(resolve("web", 0)).isEqualTo("10.0.0.1");
+    }
+
+    /** Changes the address of web, and lets the agent learn of that in some other way than by the same lookup. */
+    private void learnOfChange(String source) {
+        address = "10.0.0.2";
+        index++;
+        ServiceSpecificRequestBuilder web = new ServiceSpecificRequestBuilder().serviceName("WEB");
+        Reply<?> reply = switch (source) {
+            case "tag" ->
+                dns.call(
+                        HealthMethods.SERVICE_NODES,
+                        web.tagFilter(true)
+                                .serviceTag("replica")
+                                .options(options)
+                                .build(),
+                        Caller.SELF);
+            case "token" -> http.call(HealthMethods.SERVICE_NODES, web.build(), Caller.SELF);
+            case "check" ->
+                http.call(
+                        HealthMethods.CHECKS_IN_STATE,
+                        HealthMethods.CHECKS_IN_STATE.requestCodec().zero(),
+                        Caller.SELF);
+            default ->
+                http.call(
+                        CatalogMethods.DEREGISTER,
+                        new DeregisterRequest("", "n1", "", "", "", new WriteRequest("")),
+                        Caller.SELF);
+        };
+        reply.whenDone(_ -> {});
+        timers.advance(Duration.ZERO);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tag", "token", "check", "write"})
+    void anOutdatedCopyIsNotServed(String source) {
+        resolve("web", 0);
+        learnOfChange(source);
+        setAll(Health.KILLED);
+
+        assertThat(resolve("web", 2300)).contains("has changed since");
+        assertThat(resolveNode("n1")).isNotEqualTo("10.0.0.1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tag", "token", "check", "write"})
+    void anOutdatedCopyIsRefreshedWithoutALookup(String source) {
+        resolve("web", 0);
+        learnOfChange(source);
+        timers.advance(Duration.ofMillis(500));
+        setAll(Health.KILLED);
+
+        assertThat(resolve("web", 300)).isEqualTo("10.0.0.2");
+    }
+
+    @Test
+    void aViewUpdatesTheCopy() {
+        resolve("web", 0);
+        address = "10.0.0.2";
+        KnownInstances state =
+                new KnownInstances(2, new InstanceSet(instances(), 0), HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0));
+        copies.streamed(new ViewKey("Web", false, TOKEN), state, 100);
+        setAll(Health.KILLED);
+
+        assertThat(resolve("web", 300)).isEqualTo("10.0.0.2");
+    }
+
+    @Test
+    void aRestoreReplacesACopyWithAHigherIndex() {
+        index = 9;
+        resolve("web", 0);
+        index = 3;
+        address = "10.0.0.2";
+        resolve("web", 500);
+        setAll(Health.KILLED);
+
+        assertThat(resolve("web", 300)).isEqualTo("10.0.0.2");
+    }
+
+    @Test
+    void anOldCopyWaitsForAServerThatOnlyPauses() {
+        resolve("web", 60_000);
+        address = "10.0.0.2";
+        readTime = Duration.ofSeconds(2);
+        timers.schedule(Duration.ofMillis(1), () -> setAll(Health.FROZEN));
+
+        assertThat(resolve("web", 2000)).isEqualTo("10.0.0.2");
     }
 
     @Test
@@ -294,7 +407,7 @@ final class DnsFallbackTest {
         }
         timers.advance(Duration.ofMinutes(59));
         setAll(Health.KILLED);
-        assertThat(resolve("service199", 300)).isEqualTo("10.0.0.1");
+        assertThat(resolve("service199", 2300)).isEqualTo("10.0.0.1");
         assertThat(resolve("service0", 0)).startsWith("No server responds");
         setAll(Health.UP);
         timers.advance(Duration.ofMinutes(7));

@@ -183,8 +183,9 @@ final class LocalReadsTest {
             }
         };
         Random random = new Random(1);
+        SeenIndexes seen = new SeenIndexes("dc1", clock);
         streams = new StreamedHealth(
-                recording,
+                seen.observing(recording),
                 new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), () -> address),
                 "dc1",
                 QueryTimes.DEFAULT,
@@ -198,7 +199,14 @@ final class LocalReadsTest {
                 clock,
                 timers,
                 random);
-        local = new LocalReads(streams, _ -> Reply.of(Objects.requireNonNull(consulContact)), agent, denied::add);
+        streams.onState((key, state, _) -> seen.note(key, state.index(), state.instances()));
+        local = new LocalReads(
+                streams,
+                _ -> Reply.of(Objects.requireNonNull(consulContact)),
+                agent,
+                seen,
+                Duration.ofSeconds(30),
+                denied::add);
         until(() -> describe(server, query("web", ROOT).build(), true).startsWith("["));
         register(server, "a", "web", "passing");
     }
@@ -492,6 +500,65 @@ final class LocalReadsTest {
         lagging = true;
         write(local, TxnMethods.APPLY, "'Ops': [{" + operation + "}]");
         assertThat(describe(local, web, true)).isNotEqualTo(before).isEqualTo(describe(server, web, true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aForwardedChangeIsVisibleAlthoughTheStreamLags(boolean consul) {
+        consulContact = consul ? new QueryMeta(1, Duration.ZERO, true, "", false, 0, false) : null;
+        register(server, "c", "db", "passing");
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        warm(local, query("db", ROOT).build());
+        warm(local, web);
+        lagging = true;
+        register(server, "a", "web", "critical");
+
+        call(local, HealthMethods.SERVICE_CHECKS, web);
+
+        assertThat(describe(local, web, true)).contains("critical");
+        warm(local, query("db", ROOT).build());
+        assertThat(describe(local, web, true)).contains("critical");
+    }
+
+    @Test
+    void aViewThatMissedAnEventIsReplaced() {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        warm(local::callForDns, web);
+        lagging = true;
+        register(server, "c", "web", "passing");
+
+        timers.advance(Duration.ofSeconds(40));
+
+        until(() -> {
+            timers.advance(Duration.ofMillis(50));
+            assertThat(describe(local::callForDns, web, false)).contains("[c, ");
+            return memory.reserved() == 0;
+        });
+        lagging = false;
+        warm(local::callForDns, web);
+        assertThat(describe(local::callForDns, web, false)).contains("[c, ");
+    }
+
+    @Test
+    void aNarrowedPolicyIsReportedWhileTheOldOneIsStillCached() {
+        ACLPolicy policy = setPolicy("", "changing", READ_ALL);
+        String token = token(policy).secretId();
+        authorizers.put(token, Authorizer.everything());
+        ServiceSpecificRequest web = query("web", token).build();
+        warm(local, web);
+        HealthView view = streams.view(ViewKey.of(web));
+        int snapshot = view.live().snapshot();
+
+        setPolicy(policy.id(), "changing", READ_ONE_NODE);
+        until(() -> {
+            HealthView.Live live = view.live();
+            return live != null && live.snapshot() > snapshot;
+        });
+        warm(local::callForDns, web);
+        register(server, "c", "web", "passing");
+
+        assertThat(call(local, HealthMethods.SERVICE_NODES, web).meta().resultsFilteredByAcls())
+                .isTrue();
     }
 
     @Test

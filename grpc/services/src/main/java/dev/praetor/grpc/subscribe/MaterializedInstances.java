@@ -10,6 +10,7 @@ import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.wire.Unsigned;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -19,15 +20,20 @@ import java.util.function.UnaryOperator;
  */
 public final class MaterializedInstances {
 
-    /** The identity of an instance, ordered as in query results. */
+    /** The names of an instance, ordered as in query results. */
     private record Key(String node, String serviceId) {
 
         private static final Comparator<Key> ORDER =
                 Comparator.comparing(Key::node).thenComparing(Key::serviceId);
+
+        /** Returns the instance's identity. Consul's servers send no removal when a name changes only its case. */
+        Key folded() {
+            return new Key(node.toLowerCase(Locale.ROOT), serviceId.toLowerCase(Locale.ROOT));
+        }
     }
 
     /** An instance and the size in bytes of the event that it came from. */
-    private record Entry(CheckServiceNode instance, int encodedSize) {}
+    private record Entry(Key names, CheckServiceNode instance, int encodedSize) {}
 
     private final TreeMap<Key, Entry> instances = new TreeMap<>(Key.ORDER);
     private final UnaryOperator<CheckServiceNode> interner;
@@ -107,8 +113,16 @@ public final class MaterializedInstances {
             throw new BadMessageException("service health event without an instance");
         }
         Key key = new Key(instance.node().node(), instance.service().id());
-        Entry previous =
-                removed ? instances.remove(key) : instances.put(key, new Entry(interner.apply(instance), size));
+        Key identity = key.folded();
+        Entry previous = instances.get(identity);
+        if (!removed) {
+            instances.put(identity, new Entry(key, interner.apply(instance), size));
+        } else if (previous != null && previous.names().equals(key)) {
+            instances.remove(identity);
+        } else {
+            // The removal of an old spelling may follow the registration of the new one.
+            return;
+        }
         encodedSize += (removed ? 0 : size) - (previous == null ? 0 : previous.encodedSize());
     }
 
@@ -129,6 +143,9 @@ public final class MaterializedInstances {
 
     /** Returns the current instances, sorted by node and service ID. */
     public List<CheckServiceNode> instances() {
-        return instances.values().stream().map(Entry::instance).toList();
+        return instances.values().stream()
+                .sorted(Comparator.comparing(Entry::names, Key.ORDER))
+                .map(Entry::instance)
+                .toList();
     }
 }

@@ -8,6 +8,7 @@ import dev.praetor.build.Seed;
 import dev.praetor.grpc.support.Recording;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.CheckServiceNodeCodec;
+import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.JsonWriter;
@@ -95,6 +96,23 @@ final class MaterializedInstancesTest {
         MaterializedInstances view = new MaterializedInstances();
         view.apply(first(EventWriter.snapshot(7, List.of(fullInstance()), 0)));
         assertThat(json(view.instances().getFirst())).isEqualTo(json(fullInstance()));
+    }
+
+    @Test
+    void aNameThatChangesItsCaseIsTheSameInstance() {
+        CheckServiceNode before = fullInstance();
+        CheckServiceNode after = new CheckServiceNode(
+                NodeBuilder.from(before.node()).node("N").build(), before.service(), before.checks());
+        MaterializedInstances view = new MaterializedInstances();
+
+        view.apply(first(EventWriter.changes(8, List.of(new Change(before, false), new Change(after, false)), 0)));
+        assertThat(view.instances())
+                .extracting(instance -> instance.node().node())
+                .containsExactly("N");
+        view.apply(first(EventWriter.changes(9, List.of(new Change(before, true)), 0)));
+        assertThat(view.instances()).hasSize(1);
+        view.apply(first(EventWriter.changes(10, List.of(new Change(after, true)), 0)));
+        assertThat(view.instances()).isEmpty();
     }
 
     @Test
