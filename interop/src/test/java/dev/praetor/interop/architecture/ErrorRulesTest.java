@@ -47,6 +47,7 @@ final class ErrorRulesTest {
                         "ErrorMessages",
                         "Failures",
                         "H2PingProber",
+                        "Remedies",
                         "RocksLog",
                         "SocketErrors",
                         "StartRules",

@@ -43,6 +43,9 @@ public final class FollowerTokenResolver implements TokenResolver {
         /** Whether another server is the leader. */
         boolean isRemote();
 
+        /** Whether this server waits for the leader's data in a repair, so that a missing token proves nothing. */
+        boolean isRepairing();
+
         /** Looks up a token on the leader. Fails if it does not exist or the leader does not respond in time. */
         Reply<?> find(String secret);
     }
@@ -55,6 +58,9 @@ public final class FollowerTokenResolver implements TokenResolver {
 
     @Override
     public Permissions of(String token) {
+        if (!token.isEmpty() && leader.isRepairing() && !local.has(token)) {
+            throw new RpcException("cannot resolve the token, because this server's Raft data is being repaired");
+        }
         return local.of(token);
     }
 
@@ -89,7 +95,7 @@ public final class FollowerTokenResolver implements TokenResolver {
     private void resolve(String token, PendingReply<Permissions> permissions) {
         lookups.release();
         try {
-            permissions.succeed(local.of(token));
+            permissions.succeed(of(token));
         } catch (RpcException denied) {
             permissions.fail(denied);
         }

@@ -46,6 +46,11 @@ public final class LeaderTokens implements FollowerTokenResolver.Leader {
     }
 
     @Override
+    public boolean isRepairing() {
+        return !leader.consensus().storage().isIntact();
+    }
+
+    @Override
     public Reply<?> find(String secret) {
         QueryOptions options = new QueryOptionsBuilder().token(secret).build();
         ACLTokenGetRequest request = new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, false, "", options);

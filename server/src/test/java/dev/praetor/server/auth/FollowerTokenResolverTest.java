@@ -29,6 +29,7 @@ class FollowerTokenResolverTest {
     private final List<Outcome<Permissions>> outcomes = new ArrayList<>();
     private StateSnapshot replicated = acl.state();
     private boolean isFollower = true;
+    private boolean isRepairing;
 
     private final FollowerTokenResolver resolver = new FollowerTokenResolver(
             new StateTokenResolver(() -> replicated, acl.server.clock, "dc1", false),
@@ -36,6 +37,11 @@ class FollowerTokenResolverTest {
                 @Override
                 public boolean isRemote() {
                     return isFollower;
+                }
+
+                @Override
+                public boolean isRepairing() {
+                    return isRepairing;
                 }
 
                 @Override
@@ -62,6 +68,15 @@ class FollowerTokenResolverTest {
     void deniesAnUnknownTokenWithoutWaiting() {
         resolver.resolveAsync("unknown").whenDone(outcomes::add);
         assertThat(((Outcome.Failure<Permissions>) outcomes.getFirst()).cause()).hasMessage("ACL not found");
+    }
+
+    @Test
+    void doesNotDenyAValidTokenDuringARepair() {
+        isRepairing = true;
+        resolver.resolveAsync(acl.secret("")).whenDone(outcomes::add);
+        acl.server.advance(Duration.ofSeconds(3));
+
+        assertThat(((Outcome.Failure<Permissions>) outcomes.getFirst()).cause()).hasMessageEndingWith("being repaired");
     }
 
     @Test

@@ -11,7 +11,8 @@ import org.rocksdb.Status;
 /** Chooses the advice for a file that cannot be opened. Only damage justifies replacing or deleting data. */
 public final class Remedies {
     public static final String REBUILD = "; nothing was changed. If no other server has the data, keep this data"
-            + " directory, start with an empty one and run \"snapshot restore\" (see \"Damaged files\" in recovery.md)";
+        + " directory, start with an empty one and run \"snapshot restore\" on a backup or on a file in recovery/ (see"
+        + " \"Damaged files\" in recovery.md)";
 
     private static final String ENVIRONMENT =
             "; check the disk's free space, the permissions and the limit on open files, and start again";
