@@ -7,6 +7,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.join.CredentialFiles;
+import dev.praetor.agent.start.Causes;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.jraft.JRaftSettings;
@@ -68,9 +69,7 @@ final class ClusterModule {
         try {
             startup.get();
         } catch (ExecutionException e) {
-            Throwable cause = e.getCause();
-            throw new StartException(
-                    "Failed to start Consul " + role + ": " + (cause == null ? e.getMessage() : cause.getMessage()));
+            throw new StartException(Causes.append("Failed to start Consul " + role, e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartException("interrupted");

@@ -40,9 +40,7 @@ public record FatalExit(CompletableFuture<ShutdownMode> shutdown, Executor delay
             return;
         }
         log.atError().setCause(cause).log(message);
-        String detail = cause == null ? null : cause.getMessage();
-        String reason = detail == null || message.contains(detail) ? message : message + ": " + detail;
-        stop(ShutdownMode.failed(EXIT_STATUS, reason));
+        stop(ShutdownMode.failed(EXIT_STATUS, Causes.append(message, cause)));
     }
 
     @Override

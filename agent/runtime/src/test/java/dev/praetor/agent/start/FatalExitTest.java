@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.cluster.JoinExhaustedException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,15 @@ class FatalExitTest {
     private final List<Runnable> scheduled = new ArrayList<>();
     private final List<String> halts = new ArrayList<>();
     private final FatalExit exit = new FatalExit(shutdown, scheduled::add, halts::add);
+
+    @Test
+    void namesTheRootCauseOnce() {
+        IOException write = new IOException("cannot write state", new IOException("No space left on device"));
+        exit.fatal("snapshot failed: cannot write state", new UncheckedIOException(write));
+        assertThat(shutdown)
+                .isCompletedWithValue(
+                        ShutdownMode.failed(3, "snapshot failed: cannot write state: No space left on device"));
+    }
 
     @Test
     void exitsWithStatusThreeEvenIfTheShutdownHangs() {
