@@ -55,6 +55,41 @@ groups:
           summary: "The table {{ $labels.table }} on {{ $labels.server }} differed from other servers"
           description: Run "praetor operator raft verify" to see whether it was repaired, and see replica-check.md.
 
+      - alert: PraetorDiskStalled
+        expr: consul_praetor_storage_stalled == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "The disk of {{ $labels.instance }} has stalled"
+          description: See "A disk hangs" in failure-modes.md.
+
+      - alert: PraetorDataDamaged
+        expr: consul_praetor_storage_damaged == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot repair its Raft data"
+          description: Start the other servers. If they are gone for good, see "Damaged files" in recovery.md.
+
+      - alert: PraetorDataSetAside
+        expr: consul_praetor_storage_catching_up + consul_praetor_storage_set_aside > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has set damaged Raft data aside"
+          description: Check its disk. After the repair, delete consensus/damaged-* in its data directory.
+
+      - alert: PraetorRaftSnapshotFailing
+        expr: consul_praetor_storage_snapshot_failing == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot save Raft snapshots"
+          description: Run "praetor doctor" for the reason, which is usually a lack of disk space.
+
       - alert: PraetorServerUnhealthy
         expr: max by (job) (consul_autopilot_healthy and on (job, instance) consul_server_isLeader == 1) == 0
         for: 2m

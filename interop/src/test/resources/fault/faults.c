@@ -24,7 +24,7 @@
 #include <unistd.h>
 
 enum word {
-    SYNC_DELAY_MICROS, /* extra latency of every sync */
+    SYNC_DELAY_MICROS, /* extra latency of every sync; while negative, syncs hang */
     SYNC_ERRNO,        /* errno for every sync, or 0 */
     WRITE_ERRNO,       /* errno for every write that extends a file, or 0 */
     CLOCK_OFFSET_NANOS, /* offset added to the wall clock */
@@ -106,7 +106,10 @@ static int sync_with(int (*real)(int), int file) {
     int64_t lies = words[SYNC_LIES];
     if ((delay != 0 || error != 0 || lies != 0) && in_fault_directory(file)) {
         words[SYNCS_HIT]++;
-        if (delay != 0) {
+        while (words[SYNC_DELAY_MICROS] < 0) {
+            usleep(10000);
+        }
+        if (delay > 0) {
             usleep((useconds_t) delay);
         }
         if (error != 0) {

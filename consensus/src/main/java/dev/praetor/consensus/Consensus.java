@@ -80,6 +80,13 @@ public interface Consensus extends AutoCloseable {
         return StorageStatus.HEALTHY;
     }
 
+    default DiskHealth disk() {
+        return DiskHealth.IN_MEMORY;
+    }
+
+    /** Limits a leadership transfer without a target to these voters. An empty list lifts the limit. */
+    default void preferSuccessors(List<String> ids) {}
+
     /**
      * Gives up this member's data, which differs from that of an agreeing majority. The member leaves Raft at once, and
      * its server restarts to copy the leader's data. Has no effect on in-memory implementations.

@@ -69,6 +69,16 @@ public abstract class ForwardingConsensus implements Consensus {
     }
 
     @Override
+    public DiskHealth disk() {
+        return raft.disk();
+    }
+
+    @Override
+    public void preferSuccessors(List<String> ids) {
+        raft.preferSuccessors(ids);
+    }
+
+    @Override
     public void repair(String reason) {
         raft.repair(reason);
     }

@@ -1,5 +1,6 @@
 package dev.praetor.consensus;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,12 @@ public final class LeadershipFeed {
 
     private volatile Leadership latest = notified;
 
+    /** The last value that Raft published. */
+    @GuardedBy("this")
+    private Leadership own = notified;
+
+    private volatile boolean overridden;
+
     public LeadershipFeed(Executor executor) {
         loop = new SerialLoop(executor, this::deliver);
     }
@@ -37,7 +45,33 @@ public final class LeadershipFeed {
     }
 
     /** Publishes a change, ignoring duplicates. Calls must be made in order and not concurrently. */
-    public void publish(Leadership leadership) {
+    public synchronized void publish(Leadership leadership) {
+        own = leadership;
+        if (!overridden) {
+            announce(leadership);
+        }
+    }
+
+    /** Reports another member as the leader, whatever Raft publishes, until called with null. Thread-safe. */
+    public synchronized void override(@Nullable Leadership leader) {
+        if (leader != null && own.leading() && own.term() < leader.term()) {
+            own = new Leadership(own.term(), "", false);
+        }
+        boolean wasOverridden = overridden;
+        overridden = leader != null && !own.leading();
+        if (overridden != wasOverridden) {
+            // Listeners must learn of this even if the leader stays the same.
+            announce(new Leadership(latest.term(), "", false));
+        }
+        announce(leader != null && overridden ? leader : own);
+    }
+
+    public boolean isOverridden() {
+        return overridden;
+    }
+
+    @GuardedBy("this")
+    private void announce(Leadership leadership) {
         if (leadership.equals(latest)) {
             return;
         }

@@ -248,6 +248,11 @@ final class RequestRouting implements Router, AutoCloseable {
     }
 
     void onLeadership(Leadership leadership) {
+        boolean bypassed = writes.consensus().disk().isBypassed();
+        placement.hold().setBypassed(bypassed);
+        if (bypassed) {
+            tools.watchExecutor().execute(guard::restartStreams);
+        }
         placement.hold().leadership(leadership);
         reads.leadership(leadership);
     }

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadIndexService;
+import com.alipay.sofa.jraft.core.UnlockedNode;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import dev.praetor.base.reply.PendingReply;
@@ -14,6 +15,7 @@ import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ConsensusStartException;
+import dev.praetor.consensus.DiskHealth;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.LeadershipFeed;
@@ -37,11 +39,13 @@ import dev.praetor.consensus.jraft.rpc.RequestDispatcher;
 import dev.praetor.consensus.jraft.rpc.StartupBacklog;
 import dev.praetor.consensus.jraft.rpc.TransportOptions;
 import dev.praetor.consensus.jraft.snapshot.JRaftSnapshots;
+import dev.praetor.consensus.jraft.storage.DiskWatch;
 import dev.praetor.consensus.jraft.storage.MeasuredLog;
 import dev.praetor.consensus.jraft.storage.MeasuredVotes;
 import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RocksLog;
+import dev.praetor.consensus.jraft.storage.WatchedListener;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
@@ -95,6 +99,7 @@ public final class JRaftConsensus implements Consensus {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final Proposer proposer;
     private final StallMonitor stalls;
+    private final DiskWatch disk;
 
     private volatile List<String> bootstrapVoters;
     private volatile Duration electionTimeout;
@@ -115,8 +120,16 @@ public final class JRaftConsensus implements Consensus {
         events = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("raft-events").factory());
         feed = new LeadershipFeed(events);
+        disk = new DiskWatch(settings.directory(), feed, fatal);
         machine = new RaftStateMachine(
-                id, state, listener, files, feed, observer, fatal, () -> events.execute(this::snapshotAfterRestore));
+                id,
+                state,
+                new WatchedListener(listener, disk),
+                files,
+                feed,
+                observer,
+                fatal,
+                () -> events.execute(this::snapshotAfterRestore));
         self = Peers.peer(id);
         Path directory = settings.directory();
         MetaFile meta = files.meta;
@@ -129,9 +142,12 @@ public final class JRaftConsensus implements Consensus {
         bootstrapVoters = files.isNew()
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();
-        MeasuredLog measured = new MeasuredLog(log, () -> feed.latest().leading(), observer);
+        MeasuredLog measured = new MeasuredLog(log, () -> feed.latest().leading(), observer, disk);
         electionTimeout = settings.electionTimeout();
-        stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout, generation::tick);
+        stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout, now -> {
+            generation.tick(now);
+            disk.tick(now);
+        });
         BackoffOptions backoff =
                 new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, stalls::allowanceMillis);
         TransportOptions options = EngineOptions.of(
@@ -139,7 +155,7 @@ public final class JRaftConsensus implements Consensus {
                 transport,
                 new Storages(
                         measured,
-                        new MeasuredVotes(meta, self, observer),
+                        new MeasuredVotes(meta, self, observer, disk),
                         new JRaftSnapshots(files.snapshots, self.getEndpoint(), this::replaceDamagedSnapshot)),
                 machine,
                 backoff,
@@ -250,6 +266,16 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
+    public DiskHealth disk() {
+        return disk;
+    }
+
+    @Override
+    public void preferSuccessors(List<String> ids) {
+        transfer.prefer(ids);
+    }
+
+    @Override
     public void repair(String reason) {
         repair.request(reason, "");
     }
@@ -307,7 +333,8 @@ public final class JRaftConsensus implements Consensus {
 
     @Override
     public long lastContactMillis() {
-        return contact.millis();
+        // Heartbeats may still arrive, but they no longer bring the state up to date.
+        return disk.isBypassed() ? Math.max(contact.millis(), disk.pending().toMillis()) : contact.millis();
     }
 
     @Override
@@ -320,6 +347,9 @@ public final class JRaftConsensus implements Consensus {
         }
         if (isDeposed() || (generation.isLeadingRecovery() && !recovery.skipLostIndexes())) {
             return Reply.of(new Submission.NotAccepted(Statuses.NOT_LEADER));
+        }
+        if (disk.isStalled()) {
+            return Reply.of(new Submission.NotAccepted("the leader's disk has stalled; run \"praetor doctor\""));
         }
         if (inFlight.incrementAndGet() > CAPACITY) {
             inFlight.decrementAndGet();
@@ -422,7 +452,7 @@ public final class JRaftConsensus implements Consensus {
     @Override
     public RaftStats stats() {
         Leadership current = feed.latest();
-        LogPositions positions = logPositions();
+        UnlockedNode.Positions positions = logPositions();
         return new RaftStats(
                 stateName(),
                 current.term(),
@@ -441,20 +471,12 @@ public final class JRaftConsensus implements Consensus {
         if (index == machine.snapshotIndex()) {
             return machine.snapshotTerm();
         }
-        LogEntry entry = closed ? null : log.getEntry(index);
+        LogEntry entry = closed || disk.isStalled() ? null : log.getEntry(index);
         return entry == null ? currentTerm : entry.getId().getTerm();
     }
 
-    private record LogPositions(long last, long committed, long applied) {}
-
-    /** JRaft does not report positions once it has stopped or failed, so fall back to the applied index. */
-    private LogPositions logPositions() {
-        try {
-            return new LogPositions(
-                    node.getLastLogIndex(), node.getLastCommittedIndex(), node.getLastAppliedLogIndex());
-        } catch (IllegalStateException inactive) {
-            return new LogPositions(machine.appliedIndex(), machine.appliedIndex(), machine.appliedIndex());
-        }
+    private UnlockedNode.Positions logPositions() {
+        return new UnlockedNode(node).positions(machine.appliedIndex());
     }
 
     private String stateName() {

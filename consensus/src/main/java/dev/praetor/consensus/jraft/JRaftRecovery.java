@@ -115,7 +115,9 @@ final class JRaftRecovery implements QuorumRecovery {
                         .filter(member -> !member.voter())
                         .map(Member::id)
                         .toList(),
-                contact >= 0 && contact < timeout ? consensus.leadership().leaderId() : "",
+                (contact >= 0 && contact < timeout) || consensus.disk().isBypassed()
+                        ? consensus.leadership().leaderId()
+                        : "",
                 generation.decision());
     }
 

@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import dev.praetor.base.reply.Outcome;
@@ -13,6 +14,7 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.LeadershipFeed;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +34,7 @@ final class LeadershipTransfer {
     private final LeadershipFeed feed;
     private final Timers timers;
     private final Supplier<Duration> electionTimeout;
+    private volatile List<String> preferred = List.of();
 
     LeadershipTransfer(NodeImpl node, LeadershipFeed feed, Timers timers, Supplier<Duration> electionTimeout) {
         this.node = node;
@@ -42,8 +45,21 @@ final class LeadershipTransfer {
 
     Reply<Void> transferTo(String id) {
         PendingReply<Void> reply = new PendingReply<>();
-        tryTransfer(id.isEmpty() ? PeerId.ANY_PEER : Peers.peer(id), reply, deadline());
+        tryTransfer(id.isEmpty() ? successor() : Peers.peer(id), reply, deadline());
         return reply;
+    }
+
+    void prefer(List<String> ids) {
+        preferred = List.copyOf(ids);
+    }
+
+    /** JRaft chooses by log position alone, which does not reveal a stalled disk or a repair. */
+    private PeerId successor() {
+        return preferred.stream()
+                .map(Peers::peer)
+                .filter(Voters.of(node).all()::contains)
+                .findFirst()
+                .orElse(PeerId.ANY_PEER);
     }
 
     private long deadline() {
@@ -57,7 +73,8 @@ final class LeadershipTransfer {
             return;
         }
         if (status.getRaftError() == RaftError.EBUSY && System.nanoTime() - deadline < 0) {
-            timers.schedule(POLL_INTERVAL, () -> tryTransfer(target, reply, deadline));
+            // A timer must not wait for JRaft's lock.
+            timers.schedule(POLL_INTERVAL, () -> Thread.startVirtualThread(() -> tryTransfer(target, reply, deadline)));
             return;
         }
         reply.fail(new IllegalArgumentException("cannot transfer leadership: " + status.getErrorMsg()));

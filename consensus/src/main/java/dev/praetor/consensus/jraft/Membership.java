@@ -2,6 +2,7 @@ package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.UnlockedNode;
 import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
@@ -47,10 +48,7 @@ final class Membership {
      * read.
      */
     List<Member> members() {
-        Configuration configuration = node.getCurrentConf();
-        if (configuration == null) {
-            return List.of();
-        }
+        Configuration configuration = new UnlockedNode(node).configuration().getConf();
         List<Member> members = new ArrayList<>();
         configuration.getPeers().forEach(peer -> members.add(member(peer, true)));
         configuration.getLearners().forEach(peer -> members.add(member(peer, false)));

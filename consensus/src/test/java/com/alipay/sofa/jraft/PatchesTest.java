@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alipay.sofa.jraft.core.BatchAppender;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.ReadIndexService;
+import com.alipay.sofa.jraft.core.UnlockedNode;
 import com.alipay.sofa.jraft.util.CrcUtil;
 import com.alipay.sofa.jraft.util.SignalHelper;
 import java.io.IOException;
@@ -53,7 +54,7 @@ class PatchesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {BatchAppender.class, LogCache.class, ReadIndexService.class})
+    @ValueSource(classes = {BatchAppender.class, LogCache.class, ReadIndexService.class, UnlockedNode.class})
     void privateMembersExist(Class<?> patch) throws IllegalAccessException {
         // Initialization looks them up, and throws if one is missing.
         assertThat(MethodHandles.lookup().ensureInitialized(patch)).isSameAs(patch);

@@ -99,6 +99,11 @@ public final class TestAgent implements AutoCloseable {
         return launch(executable, directory, flags, true, Map.of());
     }
 
+    /** Starts the packaged binary with more environment variables, and does not wait for a leader. */
+    public static TestAgent launch(Path directory, List<String> flags, Map<String, String> environment) {
+        return launch(Executable.path(), directory, flags, true, environment);
+    }
+
     /** Like {@link #start(Path, List)}, with a maximum heap size such as {@code 128m}. */
     public static TestAgent withHeap(String size, Path directory, List<String> flags) {
         String options = System.getenv().getOrDefault("PRAETOR_JAVA_OPTIONS", "") + " -Xmx" + size;

@@ -16,6 +16,7 @@ final class ScenarioCoverageTest {
                         DoctorTest.class,
                         SingleServerDoctorTest.class,
                         ReplicaDoctorTest.class,
+                        DiskDoctorTest.class,
                         Class.forName("dev.praetor.interop.migration.DoctorWithConsulTest"))
                 .flatMap(test -> Stream.of(test.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))

@@ -69,6 +69,7 @@ final class AlertRulesTest {
         eventually(() -> rules.assertSilent(AlertRules.recurring(List.of(load(), load(), load(), load()), 70)));
 
         slowMachines();
+        faultyDisks();
         differingReplica();
         blockedRegistration();
         frequentElections();
@@ -172,6 +173,16 @@ final class AlertRulesTest {
         Map<String, Double> values = new TreeMap<>(real.values());
         values.put("consul_praetor_replica_differs{job=\"dc1\",instance=\"s1\",server=\"s3\",table=\"kvs\"}", 1.0);
         assertFires("PraetorReplicaDiffers", real, () -> new Scrape(values, real.counters()));
+    }
+
+    /** {@code DiskDoctorTest} shows that real faults raise these gauges. */
+    private void faultyDisks() {
+        Scrape real = scrape();
+        assertFires("PraetorDiskStalled", real, () -> real.with("consul_praetor_storage_stalled", _ -> 1));
+        assertFires("PraetorDataDamaged", real, () -> real.with("consul_praetor_storage_damaged", _ -> 1));
+        assertFires("PraetorDataSetAside", real, () -> real.with("consul_praetor_storage_set_aside", _ -> 1));
+        assertFires(
+                "PraetorRaftSnapshotFailing", real, () -> real.with("consul_praetor_storage_snapshot_failing", _ -> 1));
     }
 
     private void blockedRegistration() throws IOException {

@@ -40,6 +40,18 @@ public record Advice(Situation situation) {
         return switch (problem) {
             case DISK_FULL ->
                 "Free up space on the file system of data_dir, or enlarge it. Keep everything in data_dir itself";
+            case DISK_STALLED ->
+                "Check the disk and the kernel log on " + names
+                        + ". A server resumes when its disk does; start it if it has exited";
+            case DATA_DAMAGED ->
+                "Start the other servers, so that " + names
+                        + " can copy their data. If they are gone for good, see \"Damaged files\" in recovery.md";
+            case DATA_SET_ASIDE ->
+                "Check the disk of " + names
+                        + ". Once the repair is complete, delete the directories consensus/damaged-* in data_dir";
+            case RAFT_SNAPSHOT_FAILING ->
+                "Free up space for data_dir on " + names
+                        + ", or correct the error shown. The snapshot is retried at each raft_snapshot_interval";
             case CLOCK_SKEW -> "Synchronize the clocks, for example with: timedatectl set-ntp true";
             case LONG_GC_PAUSE -> "Give the server more CPU and memory, or raise performance.raft_multiplier";
             case JAVA_VULNERABLE ->

@@ -9,6 +9,9 @@ import java.util.Locale;
  */
 public enum Problem {
     DISK_FULL("disk", "fail"),
+    /** The servers. The same holds for the next one. */
+    DISK_STALLED("disk", "fail"),
+    DATA_DAMAGED("disk", "fail"),
     CA_EXPIRED("certificates", "fail"),
     /** The setting, unless the agent renews the file itself. The same holds for the next two. */
     RPC_CERTIFICATE_EXPIRED("certificates", "fail"),
@@ -39,6 +42,9 @@ public enum Problem {
     PEERING_FAILING("peering", "fail"),
 
     SERVERS_NOT_CHECKED("leader", "warn"),
+    /** The servers. The same holds for the next one. */
+    DATA_SET_ASIDE("disk", "warn"),
+    RAFT_SNAPSHOT_FAILING("disk", "warn"),
     CLOCK_SKEW("clock", "warn"),
     CLIENT_JVM_OPTIONS("runtime", "warn"),
     /** The server with the smallest heap. */
@@ -116,6 +122,7 @@ public enum Problem {
     boolean followsFrom(Problem cause) {
         return switch (this) {
             case RPC_CERTIFICATE_EXPIRED, CERTIFICATE_EXPIRED -> cause == CA_EXPIRED;
+            case NOT_JOINED -> cause == DATA_DAMAGED;
             case NO_SERVER_KNOWN -> cause == HEARTBEATS_FAILING;
             case HEARTBEATS_FAILING, SERVERS_UNREACHABLE, QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->
                 cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param electionTimeoutMillis 0 if it has no election timeout, or its release does not report GC pauses
  * @param backup null while the server starts, or if its release does not share schedules
  * @param appliedIndex the last Raft entry that it has applied; 0 if its release does not report that
+ * @param storage null if its release does not report it
  */
 @GoStruct("ServerStatus")
 public record ServerStatus(
@@ -31,4 +32,5 @@ public record ServerStatus(
         long gcPauseMillis,
         long electionTimeoutMillis,
         @Nullable BackupReadiness backup,
-        long appliedIndex) {}
+        long appliedIndex,
+        @Nullable StorageReport storage) {}

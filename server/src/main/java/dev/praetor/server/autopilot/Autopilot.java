@@ -229,8 +229,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
 
         @Override
         public List<KnownServer> begin() {
-            statsAtPollStart =
-                    ServerStats.of(consensus.stats(), consensus.leadership().leading());
+            statsAtPollStart = ServerStats.of(consensus);
             return directory.servers("").stream()
                     .filter(server -> server.status() == MemberStatus.ALIVE
                             && !server.id().isEmpty()
@@ -290,7 +289,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
             return;
         }
         Leadership leadership = consensus.leadership();
-        ServerStats local = ServerStats.of(consensus.stats(), leadership.leading());
+        ServerStats local = ServerStats.of(consensus);
         poller.recordLocal(self, local);
         List<KnownServer> servers = directory.servers(zoneTag());
         List<Member> members = consensus.members();
@@ -307,6 +306,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
                 poller.unresponsive());
         AutopilotOverview current = assessment.evaluate(overview, now());
         overview = current;
+        consensus.preferSuccessors(AutopilotDecisions.successors(current, self));
         listeners.forEach(listener -> Tasks.run("autopilot_listener", () -> listener.accept(current)));
         poller.retain(overview.servers().keySet());
     }

@@ -68,6 +68,20 @@ final class AutopilotDecisions {
         return removals;
     }
 
+    /** Returns the other healthy voters if some voter cannot follow a leader. Otherwise Raft may choose any voter. */
+    static List<String> successors(AutopilotOverview overview, String self) {
+        List<AutopilotOverview.Server> others = overview.servers().values().stream()
+                .filter(server -> server.isVoter() && !server.known().id().equals(self))
+                .toList();
+        if (others.stream().noneMatch(server -> server.stats().lastContact().isNegative())) {
+            return List.of();
+        }
+        return others.stream()
+                .filter(AutopilotOverview.Server::healthy)
+                .map(server -> server.known().id())
+                .toList();
+    }
+
     private static boolean mayBeRestarting(AutopilotOverview.Server server, Instant now) {
         return server.isVoter()
                 && server.known().status() != MemberStatus.LEFT

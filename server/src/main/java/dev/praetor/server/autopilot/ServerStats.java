@@ -2,6 +2,7 @@ package dev.praetor.server.autopilot;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
+import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.RaftStats;
 import java.time.Duration;
 
@@ -21,8 +22,16 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
 
     private static final String NEVER = "never";
 
-    /** Converts this process's stats. */
-    public static ServerStats of(RaftStats stats, boolean leading) {
+    /**
+     * Returns this server's stats. With a stalled disk or damaged files, it reports no contact with a leader, which the
+     * autopilot of every release takes as unhealthy.
+     */
+    public static ServerStats of(Consensus consensus) {
+        RaftStats stats = consensus.stats();
+        if (consensus.disk().isStalled() || !consensus.storage().isIntact()) {
+            return new ServerStats(NEVER_CONTACT, stats.lastLogTerm(), stats.lastLogIndex());
+        }
+        boolean leading = consensus.leadership().leading();
         Duration contact = Duration.ofMillis(Math.max(0, stats.lastContactMillis()));
         return new ServerStats(
                 leading ? Duration.ZERO : stats.lastContactMillis() < 0 ? NEVER_CONTACT : contact,

@@ -107,8 +107,8 @@ public final class GuardedCalls {
     @SuppressWarnings("ReferenceEquality") // OFF is a singleton
     public HeldPermissions hold(String token, HeldPermissions.EndListener listener) {
         HeldPermissions held = new HeldPermissions(this, token, initialPermissions(token), listener);
+        waiting.add(held);
         if (tokens != TokenResolver.OFF) {
-            waiting.add(held);
             // The permissions may have changed before the listener was registered.
             held.recheck();
         }
@@ -118,6 +118,15 @@ public final class GuardedCalls {
     /** Rechecks the permissions of all blocking queries after tokens, policies or roles change. */
     public void permissionsChanged() {
         List.copyOf(waiting).forEach(Guarded::recheck);
+    }
+
+    /** Ends every stream, so that its client subscribes again. */
+    public void restartStreams() {
+        for (Guarded each : List.copyOf(waiting)) {
+            if (each instanceof HeldPermissions held) {
+                held.end(null);
+            }
+        }
     }
 
     /**

@@ -51,6 +51,10 @@ public final class HeldPermissions implements Guarded, AutoCloseable {
         } catch (TryAgainException unknown) {
             // The token left the cache. The stream starts over, which resolves it again.
         }
+        end(rejection);
+    }
+
+    void end(@Nullable RpcException rejection) {
         if (ended.compareAndSet(false, true)) {
             close();
             listener.ended(rejection);

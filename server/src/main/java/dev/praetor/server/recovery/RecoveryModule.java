@@ -127,6 +127,10 @@ public final class RecoveryModule implements ServerModule {
             context.pools().lanEvents().add(watch);
             registry.onStart(watch::start);
             registry.beforeRaftStops(watch::close);
+            DiskFailover failover =
+                    new DiskFailover(context.settings().nodeId(), context.consensus(), servers, context.timers());
+            registry.onStart(failover::start);
+            registry.beforeRaftStops(failover::close);
         }
     }
 
@@ -242,6 +246,7 @@ public final class RecoveryModule implements ServerModule {
                         superseded,
                         now)
                 .findings());
+        findings.addAll(StorageCheck.of(survey.statuses()));
         findings.add(GcPauseCheck.of(survey.statuses()));
         findings.add(context.quota().usage().observe());
         MeshRootCheck.of(CaTables.activeRoot(context.consensus().snapshot()), now)

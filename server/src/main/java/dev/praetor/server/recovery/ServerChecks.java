@@ -98,12 +98,31 @@ record ServerChecks(
                 + (silent.isEmpty() ? "" : " (not " + String.join(", ", silent) + ")");
     }
 
+    private List<String> unusableVoters() {
+        return survey.statuses().stream()
+                .filter(status -> local.voters().contains(status.id())
+                        && status.storage() != null
+                        && !status.storage().isUsable())
+                .map(ServerStatus::node)
+                .sorted()
+                .toList();
+    }
+
     private Observation quorum() {
         List<String> silent = silentVoters();
         String state = describeVoters();
         int tolerance = tolerance();
+        List<String> unusable = unusableVoters();
+        if (!unusable.isEmpty()) {
+            state += ", but " + String.join(", ", unusable) + " cannot store writes";
+            tolerance -= unusable.size();
+        }
         if (tolerance > 0) {
             return Observation.ok("quorum", state + "; " + tolerance + " more can fail");
+        }
+        if (silent.isEmpty() && !unusable.isEmpty()) {
+            // The disk check has the fix.
+            return Observation.ok("quorum", state + "; see the disk check");
         }
         return silent.isEmpty()
                 ? Problem.TOO_FEW_SERVERS.observed(state + "; the cluster tolerates no failure")

@@ -45,6 +45,7 @@ public final class LeaderHold {
     private volatile boolean leaderKnown;
     private volatile boolean leaderSeen;
     private volatile boolean hasLed;
+    private volatile boolean bypassed;
     private volatile boolean closed;
 
     /**
@@ -134,6 +135,11 @@ public final class LeaderHold {
         }
     }
 
+    /** Sets whether stale reads go to the leader too, because a stalled disk keeps the local state from advancing. */
+    public void setBypassed(boolean bypassed) {
+        this.bypassed = bypassed;
+    }
+
     /** Returns the number of RPCs waiting for an election. */
     public synchronized int parked() {
         return parked.size();
@@ -141,7 +147,7 @@ public final class LeaderHold {
 
     /** Returns whether this server may handle an RPC itself. */
     public boolean canServe(boolean stale) {
-        return (leading || (stale && leaderSeen && (hasLed || caughtUp.getAsBoolean()))) && !closed;
+        return (leading || (stale && !bypassed && leaderSeen && (hasLed || caughtUp.getAsBoolean()))) && !closed;
     }
 
     /** Returns whether an RPC can run now, either locally or on the leader. */

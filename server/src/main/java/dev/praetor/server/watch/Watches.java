@@ -353,12 +353,14 @@ public final class Watches implements CommitListener {
 
     /**
      * Called on loss of leadership. Responds to the parked non-stale queries so that their retries reach the new
-     * leader. They stay parked if this server has regained leadership by the time the task runs.
+     * leader. They stay parked if this server has regained leadership by the time the task runs. A server that is
+     * bypassed because of a stalled disk responds to its stale queries too.
      */
     public void stepDown() {
         execute(() -> {
             if (!consensus().leadership().leading()) {
-                subscriptions.values().forEach(each -> each.release(waiter -> !waiter.stale()));
+                boolean bypassed = consensus().disk().isBypassed();
+                subscriptions.values().forEach(each -> each.release(waiter -> bypassed || !waiter.stale()));
             }
         });
     }

@@ -42,6 +42,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,6 +52,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -257,8 +259,16 @@ class JournalTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"CURRENT", "MANIFEST", ".sst"})
-    void aDamagedJournalStartsAgainAfterTheSnapshot(String damagedFile) throws IOException {
+    @CsvSource({
+        "CURRENT,flip",
+        "MANIFEST,flip",
+        ".sst,flip",
+        "CURRENT,delete",
+        ".sst,delete",
+        "MANIFEST,truncate",
+        ".sst,truncate"
+    })
+    void aDamagedJournalStartsAgainAfterTheSnapshot(String damagedFile, String damage) throws IOException {
         try (JournalFixture fixture = new JournalFixture(SMALL_SEGMENTS, directory)) {
             for (int write = 0; write < 200; write++) {
                 fixture.put("k", "v" + write);
@@ -270,8 +280,14 @@ class JournalTest {
                                 each -> each.getFileName().toString().contains(damagedFile))
                         .toList()) {
                     byte[] content = Files.readAllBytes(file);
-                    content[10] ^= 0x55;
-                    Files.write(file, content);
+                    switch (damage) {
+                        case "delete" -> Files.delete(file);
+                        case "truncate" -> Files.write(file, Arrays.copyOf(content, content.length / 2));
+                        default -> {
+                            content[10] ^= 0x55;
+                            Files.write(file, content);
+                        }
+                    }
                 }
             }
             fixture.restart(SMALL_SEGMENTS, snapshot);

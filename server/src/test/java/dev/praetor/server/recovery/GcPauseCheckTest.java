@@ -40,6 +40,7 @@ class GcPauseCheckTest {
                 pauseMillis,
                 timeoutMillis,
                 null,
-                0);
+                0,
+                null);
     }
 }

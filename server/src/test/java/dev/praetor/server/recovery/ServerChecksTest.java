@@ -40,7 +40,7 @@ class ServerChecksTest {
 
     private void report(String version, long wallMillis, long roundTripMillis, long freePercent) {
         survey.reports.add(new StatusSurvey.Report(
-                new ServerStatus("b", "b", false, POSITION, version, wallMillis, freePercent, 100, 0, 0, null, 0),
+                new ServerStatus("b", "b", false, POSITION, version, wallMillis, freePercent, 100, 0, 0, null, 0, null),
                 0,
                 roundTripMillis));
     }
@@ -95,7 +95,7 @@ class ServerChecksTest {
 
     private void reportBackup(String node, boolean readReplica, BackupReadiness backup) {
         survey.reports.add(new StatusSurvey.Report(
-                new ServerStatus(node, node, readReplica, POSITION, "1.0", 0, 50, 100, 0, 0, backup, 0), 0, 0));
+                new ServerStatus(node, node, readReplica, POSITION, "1.0", 0, 50, 100, 0, 0, backup, 0, null), 0, 0));
     }
 
     @Test

@@ -32,7 +32,7 @@ final class Surveys {
     /** Adds a response. The server {@code r} is a read replica. */
     Surveys add(String id, RaftPosition position) {
         reports.add(new StatusSurvey.Report(
-                new ServerStatus(id, id, id.equals("r"), position, "1.0", 0, 50, 100, 0, 0, null, 0), 0, 0));
+                new ServerStatus(id, id, id.equals("r"), position, "1.0", 0, 50, 100, 0, 0, null, 0, null), 0, 0));
         return this;
     }
 

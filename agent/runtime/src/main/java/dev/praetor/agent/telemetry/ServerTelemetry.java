@@ -6,6 +6,7 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.RaftStats;
+import dev.praetor.consensus.StorageStatus;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
@@ -95,6 +96,7 @@ public final class ServerTelemetry implements Runnable {
         blockingQueries.set(server.watches().metrics().waiters());
         activeSessionTtls.set(server.expiringSessions());
         state.collect(log.snapshot(), server.storeUsage());
+        collectStorage(log);
         collectCleanup();
         collectCaExpiry();
         collectPeerings();
@@ -124,6 +126,16 @@ public final class ServerTelemetry implements Runnable {
         metrics.gauge("praetor.heartbeat.members", new Label("status", status.text()))
                 .set(count);
         return count;
+    }
+
+    private void collectStorage(Consensus log) {
+        StorageStatus files = log.storage();
+        metrics.gauge("praetor.storage.stalled").set(log.disk().isStalled() ? 1 : 0);
+        metrics.gauge("praetor.storage.damaged").set(files.phase() == StorageStatus.Phase.WAITING ? 1 : 0);
+        metrics.gauge("praetor.storage.catching_up").set(files.phase() == StorageStatus.Phase.CATCHING_UP ? 1 : 0);
+        metrics.gauge("praetor.storage.set_aside").set(files.setAside().size());
+        metrics.gauge("praetor.storage.snapshot_failing")
+                .set(files.snapshotError().isEmpty() ? 0 : 1);
     }
 
     private void collectReplicas() {

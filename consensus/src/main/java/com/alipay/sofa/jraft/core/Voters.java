@@ -24,7 +24,7 @@ public final class Voters {
 
     /** Returns the voters of the latest configuration in the node's log. */
     public static Voters of(NodeImpl node) {
-        return new Voters(node.getConf());
+        return new Voters(new UnlockedNode(node).configuration());
     }
 
     /** Returns the voters of both configurations. */

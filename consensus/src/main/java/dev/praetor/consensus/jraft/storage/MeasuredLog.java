@@ -8,20 +8,22 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Wraps a log to record write metrics. As thread-safe as the wrapped log. */
+/** Wraps a log to record write metrics and detect stalls. As thread-safe as the wrapped log. */
 public final class MeasuredLog implements LogStorage {
 
     private final LogStorage log;
     private final BooleanSupplier leading;
     private final RaftObserver observer;
+    private final DiskWatch disk;
 
     /**
      * @param leading called on each append to check whether this member is the leader
      */
-    public MeasuredLog(LogStorage log, BooleanSupplier leading, RaftObserver observer) {
+    public MeasuredLog(LogStorage log, BooleanSupplier leading, RaftObserver observer, DiskWatch disk) {
         this.log = log;
         this.leading = leading;
         this.observer = observer;
+        this.disk = disk;
     }
 
     @Override
@@ -63,7 +65,7 @@ public final class MeasuredLog implements LogStorage {
     @Override
     public int appendEntries(List<LogEntry> entries) {
         long begin = System.nanoTime();
-        int appended = log.appendEntries(entries);
+        int appended = disk.sync("appending to the Raft log", () -> log.appendEntries(entries));
         long bytes = 0;
         for (LogEntry entry : entries) {
             ByteBuffer data = entry.getData();
@@ -76,17 +78,17 @@ public final class MeasuredLog implements LogStorage {
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
         observer.truncated(true);
-        return log.truncatePrefix(firstIndexKept);
+        return disk.sync("truncating the Raft log", () -> log.truncatePrefix(firstIndexKept));
     }
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
         observer.truncated(false);
-        return log.truncateSuffix(lastIndexKept);
+        return disk.sync("truncating the Raft log", () -> log.truncateSuffix(lastIndexKept));
     }
 
     @Override
     public boolean reset(long nextLogIndex) {
-        return log.reset(nextLogIndex);
+        return disk.sync("truncating the Raft log", () -> log.reset(nextLogIndex));
     }
 }

@@ -7,16 +7,17 @@ import dev.praetor.consensus.RaftObserver;
 
 /**
  * Reports the elections that this member starts. JRaft has no callback for them, but a candidate stores its new term
- * together with a vote for itself, and nothing else does.
+ * together with a vote for itself, and nothing else does. Also watches each write for a stall.
  */
-public record MeasuredVotes(RaftMetaStorage meta, PeerId self, RaftObserver observer) implements RaftMetaStorage {
+public record MeasuredVotes(RaftMetaStorage meta, PeerId self, RaftObserver observer, DiskWatch disk)
+        implements RaftMetaStorage {
 
     @Override
     public boolean setTermAndVotedFor(long term, PeerId peer) {
         if (peer.equals(self)) {
             observer.electionStarted();
         }
-        return meta.setTermAndVotedFor(term, peer);
+        return disk.sync("storing the term and vote", () -> meta.setTermAndVotedFor(term, peer));
     }
 
     @Override
@@ -31,7 +32,7 @@ public record MeasuredVotes(RaftMetaStorage meta, PeerId self, RaftObserver obse
 
     @Override
     public boolean setTerm(long term) {
-        return meta.setTerm(term);
+        return disk.sync("storing the term", () -> meta.setTerm(term));
     }
 
     @Override
@@ -41,7 +42,7 @@ public record MeasuredVotes(RaftMetaStorage meta, PeerId self, RaftObserver obse
 
     @Override
     public boolean setVotedFor(PeerId peer) {
-        return meta.setVotedFor(peer);
+        return disk.sync("storing the vote", () -> meta.setVotedFor(peer));
     }
 
     @Override

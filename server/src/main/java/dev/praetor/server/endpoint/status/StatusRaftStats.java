@@ -15,8 +15,7 @@ public record StatusRaftStats(Consensus consensus) implements ServiceMethod<Noth
 
     @Override
     public Reply<RpcResponse<RaftStats>> call(Nothing request, Permissions permissions) {
-        ServerStats stats =
-                ServerStats.of(consensus.stats(), consensus.leadership().leading());
+        ServerStats stats = ServerStats.of(consensus);
         return Reply.of(Responses.unshared(stats.toWire()));
     }
 }

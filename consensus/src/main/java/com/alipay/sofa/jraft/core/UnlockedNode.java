@@ -1,0 +1,48 @@
+package com.alipay.sofa.jraft.core;
+
+import com.alipay.sofa.jraft.FSMCaller;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.storage.LogManager;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+
+/**
+ * Reads a node's state without its lock. JRaft syncs the term and vote under that lock, so its own getters block for as
+ * long as a disk hangs. Thread-safe.
+ */
+public record UnlockedNode(NodeImpl node) {
+    private static final VarHandle CONFIGURATION;
+    private static final VarHandle LOG_MANAGER;
+    private static final VarHandle CALLER;
+
+    static {
+        try {
+            MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(NodeImpl.class, MethodHandles.lookup());
+            CONFIGURATION = lookup.findVarHandle(NodeImpl.class, "conf", ConfigurationEntry.class);
+            LOG_MANAGER = lookup.findVarHandle(NodeImpl.class, "logManager", LogManager.class);
+            CALLER = lookup.findVarHandle(NodeImpl.class, "fsmCaller", FSMCaller.class);
+        } catch (ReflectiveOperationException cause) {
+            throw new LinkageError("unsupported JRaft version", cause);
+        }
+    }
+
+    /** Log indexes. The last entry may not be on disk yet. */
+    public record Positions(long last, long committed, long applied) {}
+
+    /** Returns the latest configuration, which must not be modified. It is empty until the log has been read. */
+    public ConfigurationEntry configuration() {
+        ConfigurationEntry entry = (ConfigurationEntry) CONFIGURATION.getVolatile(node);
+        return entry == null ? new ConfigurationEntry() : entry;
+    }
+
+    /** Returns {@code fallback} for every index while the node is not running */
+    public Positions positions(long fallback) {
+        if (!node.getNodeState().isActive()) {
+            return new Positions(fallback, fallback, fallback);
+        }
+        FSMCaller caller = (FSMCaller) CALLER.get(node);
+        long applied = caller.getLastAppliedIndex();
+        long committed = caller.getLastCommittedIndex();
+        return new Positions(((LogManager) LOG_MANAGER.get(node)).getLastLogIndex(), committed, applied);
+    }
+}

@@ -1,0 +1,231 @@
+package dev.praetor.interop.doctor;
+
+import static dev.praetor.interop.doctor.Doctor.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.TestAgent;
+import dev.praetor.interop.doctor.Doctor.Fix;
+import dev.praetor.interop.fault.cluster.FaultLibrary;
+import dev.praetor.model.doctor.Problem;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hangs and damages the disks of three servers. The scenarios share the cluster, so their order matters. */
+@Tag("slow")
+final class DiskDoctorTest {
+    private static final long HANG = -1;
+
+    private final List<Node> servers = new ArrayList<>();
+    private final Map<Node, TestAgent> processes = new HashMap<>();
+
+    @TempDir
+    private Path directory;
+
+    private Path library;
+
+    @BeforeEach
+    void start() throws IOException {
+        ExternalProgram.require("cc");
+        library = FaultLibrary.compile(directory).orElseThrow().file();
+        for (int number = 1; number <= 3; number++) {
+            Node server = new Node(directory, "s" + number, "127.0.0." + number).configure("role", """
+                server = true
+                bootstrap_expect = 3
+                performance { raft_multiplier = 5 }
+                telemetry { prometheus_retention_time = "1h", disable_hostname = true }
+                """);
+            Files.write(server.file("faults"), new byte[4096]);
+            servers.add(server);
+            launch(server.retryJoin(servers.getFirst()));
+        }
+        awaitTolerance(servers.getFirst(), 1);
+    }
+
+    @AfterEach
+    void stop() {
+        processes.values().forEach(TestAgent::kill);
+        processes.values().forEach(TestAgent::close);
+    }
+
+    @Test
+    @Cures({Problem.DISK_STALLED, Problem.DATA_DAMAGED, Problem.DATA_SET_ASIDE, Problem.RAFT_SNAPSHOT_FAILING})
+    void diskFaultsAreReportedAndSurvived() throws IOException {
+        oneDiskHangs(leader());
+        oneDiskHangs(after(leader()));
+        allDisksHang();
+        damagedLog(after(leader()));
+        failingSnapshots(after(leader()));
+    }
+
+    private void oneDiskHangs(Node hung) throws IOException {
+        Node other = after(hung);
+        String index = get(hung, "/v1/kv/quiet?stale")
+                .headers()
+                .firstValue("X-Consul-Index")
+                .orElseThrow();
+        CompletableFuture<?> watch = CompletableFuture.runAsync(
+                () -> get(hung, "/v1/kv/quiet?stale&index=" + index + "000"), Thread::startVirtualThread);
+        delaySyncs(hung, HANG);
+        other.doctor().prepare("kv", "put", "key", "first");
+        Fix fix = other.doctor().finds(Problem.DISK_STALLED, "Check the disk");
+        awaitTolerance(other, 0);
+        eventually(() -> assertThat(leader()).isNotSameAs(hung));
+        eventually(() -> assertThat(watch).isCompleted());
+
+        hung.doctor().prepare("kv", "put", "key", "second");
+        eventually(() -> assertThat(get(hung, "/v1/kv/key?raw&stale").body()).isEqualTo("second"));
+        eventually(() -> assertThat(get(hung, "/v1/status/leader").body()).contains(":" + leader().port("server")));
+        assertThat(get(hung, "/v1/agent/self").statusCode()).isEqualTo(200);
+        assertThat(process(hung).log()).contains("the disk has stalled");
+        hung.doctor().finds(Problem.DISK_STALLED, "Check the disk");
+        awaitGauge(hung, "stalled");
+
+        delaySyncs(hung, 0);
+        fix.clears();
+        awaitTolerance(hung, 1);
+    }
+
+    private void allDisksHang() throws IOException {
+        Node leader = leader();
+        int logged = process(leader).log().length();
+        for (Node server : servers) {
+            delaySyncs(server, HANG);
+        }
+        CompletableFuture<?> write = CompletableFuture.runAsync(
+                () -> leader.doctor().prepare("kv", "put", "key", "third"), Thread::startVirtualThread);
+        servers.forEach(server -> awaitGauge(server, "stalled"));
+        eventually(() -> assertThat(leader.doctor()
+                        .finds(Problem.DISK_STALLED, "s1, s2, s3")
+                        .message())
+                .containsPattern("stalled for ([7-9]|\\d\\d+) s"));
+        assertThat(process(leader).log().substring(logged)).doesNotContain("transferring leadership");
+        assertThat(get(after(leader), "/v1/kv/key?raw&stale").body()).isEqualTo("second");
+        for (Node server : servers) {
+            delaySyncs(server, 0);
+        }
+        write.join();
+        awaitTolerance(leader, 1);
+    }
+
+    private void damagedLog(Node damaged) throws IOException {
+        process(damaged).kill();
+        process(after(damaged)).kill();
+        Files.delete(damaged.file("data/consensus/log/CURRENT"));
+        launch(damaged);
+        Fix waiting = damaged.doctor().finds(Problem.DATA_DAMAGED, "Start the other servers");
+        awaitGauge(damaged, "damaged");
+        launch(after(damaged));
+        waiting.clears();
+        awaitTolerance(damaged, 1);
+
+        Fix aside = damaged.doctor().finds(Problem.DATA_SET_ASIDE, "consensus/damaged-*");
+        awaitGauge(damaged, "set_aside");
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(damaged.file("data/consensus"), "damaged-*")) {
+            for (Path files : found) {
+                Files.move(files, directory.resolve(files.getFileName()));
+            }
+        }
+        aside.clears();
+    }
+
+    private void failingSnapshots(Node server) throws IOException {
+        Path snapshots = Files.createDirectories(server.file("data/consensus/snapshots"));
+        Path moved = Files.move(snapshots, directory.resolve("snapshots"));
+        Files.createFile(snapshots);
+        server.configure("snapshots", "raft_snapshot_threshold = 1 raft_snapshot_interval = \"1s\"");
+        server.doctor().prepare("reload");
+        server.doctor().prepare("kv", "put", "key", "fourth");
+        Fix fix = server.doctor().finds(Problem.RAFT_SNAPSHOT_FAILING, "retried");
+        awaitGauge(server, "snapshot_failing");
+        Files.move(moved, snapshots, StandardCopyOption.REPLACE_EXISTING);
+        fix.clears();
+    }
+
+    private void launch(Node server) {
+        processes.put(
+                server,
+                TestAgent.launch(
+                        directory,
+                        List.of(server.configFlag()),
+                        Map.of(
+                                "LD_PRELOAD", library.toString(),
+                                "PRAETOR_FAULT_CONTROL", server.file("faults").toString(),
+                                "PRAETOR_FAULT_DIRECTORY", server.file("data").toString())));
+    }
+
+    /** Sets the first control word of {@code faults.c}. */
+    private static void delaySyncs(Node server, long micros) throws IOException {
+        byte[] word = ByteBuffer.allocate(Long.BYTES)
+                .order(ByteOrder.nativeOrder())
+                .putLong(micros)
+                .array();
+        Files.write(server.file("faults"), word, StandardOpenOption.WRITE);
+    }
+
+    private TestAgent process(Node server) {
+        return Objects.requireNonNull(processes.get(server));
+    }
+
+    private Node after(Node server) {
+        return servers.get((servers.indexOf(server) + 1) % servers.size());
+    }
+
+    private Node leader() {
+        return await().until(
+                        () -> servers.stream()
+                                .filter(server ->
+                                        get(server, "/v1/status/leader").body().contains(":" + server.port("server")))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private void awaitTolerance(Node server, int failures) {
+        await().ignoreExceptions()
+                .untilAsserted(() -> assertThat(
+                                get(server, "/v1/operator/autopilot/health").body())
+                        .containsPattern("\"FailureTolerance\": ?" + failures));
+    }
+
+    private void awaitGauge(Node server, String name) {
+        eventually(() -> assertThat(
+                        get(server, "/v1/agent/metrics?format=prometheus").body())
+                .contains("\nconsul_praetor_storage_" + name + " 1"));
+    }
+
+    private static HttpResponse<String> get(Node server, String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port("http") + path))
+                .timeout(Duration.ofMinutes(1))
+                .build();
+        try (HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            return client.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                    .join();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.praetor.model.recovery;
+
+import dev.praetor.model.wire.GoStruct;
+import java.util.List;
+
+/**
+ * The condition of a server's disk and Raft files.
+ *
+ * @param pendingMillis the age of its oldest unfinished disk write
+ * @param waiting whether its files are damaged, and it needs a healthy quorum to repair them
+ * @param catchingUp whether it is copying the leader's data to repair its own
+ * @param damage the reason for the repair
+ * @param setAside the directories that hold files from before a repair
+ * @param snapshotError why its last Raft snapshot failed; empty if it succeeded
+ */
+@GoStruct("StorageReport")
+public record StorageReport(
+        boolean stalled,
+        long pendingMillis,
+        boolean waiting,
+        boolean catchingUp,
+        String damage,
+        List<String> setAside,
+        String snapshotError) {
+    /** Returns whether the server can vote and acknowledge writes. */
+    public boolean isUsable() {
+        return !stalled && !waiting && !catchingUp;
+    }
+}
