@@ -1,6 +1,7 @@
 package dev.praetor.base.process;
 
 import dev.praetor.base.go.GoExec;
+import dev.praetor.base.time.Backoff;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -24,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChildProcess implements AutoCloseable {
 
     private static final Duration GRACE = Duration.ofSeconds(1);
-    private static final long MIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long MAX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Backoff POLL = new Backoff(Duration.ofMillis(1), Duration.ofMillis(50));
 
     private final Process process;
     private final boolean grouped;
@@ -164,18 +164,18 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     private boolean awaitExitUntil(@Nullable Long deadline) throws InterruptedException {
-        long pause = MIN_POLL_NANOS;
+        long idlePolls = 0;
         while (process.isAlive()) {
             long remaining = deadline == null ? Long.MAX_VALUE : deadline - System.nanoTime();
             if (remaining <= 0) {
                 return false;
             }
             if (pump()) {
-                pause = MIN_POLL_NANOS;
+                idlePolls = 0;
                 continue;
             }
+            long pause = POLL.exact(++idlePolls).toNanos();
             process.waitFor(isDrained() ? remaining : Math.min(pause, remaining), TimeUnit.NANOSECONDS);
-            pause = Math.min(2 * pause, MAX_POLL_NANOS);
         }
         finish();
         return true;
@@ -198,7 +198,7 @@ public final class ChildProcess implements AutoCloseable {
     private void finish() throws InterruptedException {
         transfers.stream().filter(Transfer.Input.class::isInstance).forEach(Transfer::close);
         long deadline = System.nanoTime() + GRACE.toNanos();
-        long pause = MIN_POLL_NANOS;
+        long idlePolls = 0;
         while (!isDrained()) {
             boolean moved = pump();
             if (System.nanoTime() >= deadline) {
@@ -207,8 +207,7 @@ public final class ChildProcess implements AutoCloseable {
                 }
                 transfers.forEach(Transfer::close);
             } else if (!moved && !isDrained()) {
-                TimeUnit.NANOSECONDS.sleep(pause);
-                pause = Math.min(2 * pause, MAX_POLL_NANOS);
+                Thread.sleep(POLL.exact(++idlePolls));
             }
         }
     }

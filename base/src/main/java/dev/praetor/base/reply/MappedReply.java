@@ -5,11 +5,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A reply that continues from another reply's value. Thread-safe. The lock is never held during callbacks. */
+/** A reply that continues from another reply's outcome. Thread-safe. The lock is never held during callbacks. */
 final class MappedReply<T, R> implements Reply<R> {
 
     private final Reply<T> source;
-    private final Function<? super T, Reply<R>> function;
+    private final Function<Outcome<T>, Reply<R>> function;
 
     @GuardedBy("this")
     private @Nullable Reply<R> next;
@@ -17,7 +17,7 @@ final class MappedReply<T, R> implements Reply<R> {
     @GuardedBy("this")
     private boolean cancelled;
 
-    MappedReply(Reply<T> source, Function<? super T, Reply<R>> function) {
+    MappedReply(Reply<T> source, Function<Outcome<T>, Reply<R>> function) {
         this.source = source;
         this.function = function;
     }
@@ -30,10 +30,7 @@ final class MappedReply<T, R> implements Reply<R> {
     private void continueWith(Outcome<T> outcome, Consumer<Outcome<R>> consumer) {
         Reply<R> reply;
         try {
-            reply = switch (outcome) {
-                case Outcome.Success<T> success -> function.apply(success.value());
-                case Outcome.Failure<T> failure -> Reply.failed(failure.cause());
-            };
+            reply = function.apply(outcome);
         } catch (RuntimeException cause) {
             reply = Reply.failed(cause);
         }

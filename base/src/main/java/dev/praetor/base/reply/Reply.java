@@ -1,12 +1,17 @@
 package dev.praetor.base.reply;
 
+import java.io.IOException;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * The result of a request: either ready, or pending and cancelable. No thread ever blocks on it.
+ * The result of a request: either ready, or pending and cancelable. Only a thread that may block, such as a
+ * virtual thread of a background job, may {@link #await} it.
  *
  * <p>A reply has one consumer. {@link #whenDone} may be called once, from any thread. The consumer runs exactly once:
  * on the calling thread if the outcome is already known, otherwise on the thread that completes the reply. It must not
@@ -52,21 +57,31 @@ public interface Reply<T> {
         return reply;
     }
 
-    /** Transforms this reply's value. An exception from the function fails the result. */
-    default <R> Reply<R> map(Function<? super T, ? extends R> function) {
-        return new MappedReply<>(this, value -> Reply.of(function.apply(value)));
+    /** Starts an operation once the result has a consumer. An exception from the operation fails the result. */
+    static <T> Reply<T> defer(Supplier<Reply<T>> operation) {
+        return done().then(_ -> operation.get());
     }
 
-    /** Continues with the function's reply if this one fails. Registers this reply's consumer immediately. */
+    /** Transforms this reply's value. An exception from the function fails the result. */
+    default <R> Reply<R> map(Function<? super T, ? extends R> function) {
+        return then(value -> Reply.of(function.apply(value)));
+    }
+
+    /**
+     * Continues with the function's reply if this one fails. An exception from the function fails the result, and
+     * canceling the result also cancels the function's reply.
+     *
+     * <p>Unlike the other operators, this one registers this reply's consumer immediately. Callers rely on that to run
+     * several requests in parallel, and to clean up after a failure even if the result has no consumer.
+     */
     default Reply<T> otherwise(Function<? super Throwable, Reply<T>> function) {
-        PendingReply<T> result = new PendingReply<>(this::cancel);
-        whenDone(outcome -> {
-            if (outcome instanceof Outcome.Failure<T>(Throwable cause)) {
-                function.apply(cause).whenDone(result::complete);
-            } else {
-                result.complete(outcome);
-            }
-        });
+        Reply<T> recovered = new MappedReply<>(
+                this,
+                outcome -> outcome instanceof Outcome.Failure<T>(Throwable cause)
+                        ? function.apply(cause)
+                        : new ReadyReply<>(outcome));
+        PendingReply<T> result = new PendingReply<>(recovered::cancel);
+        recovered.whenDone(result::complete);
         return result;
     }
 
@@ -77,6 +92,33 @@ public interface Reply<T> {
 
     /** Continues with the function's reply if this one succeeds. An exception from the function fails the result. */
     default <R> Reply<R> then(Function<? super T, Reply<R>> function) {
-        return new MappedReply<>(this, function);
+        return new MappedReply<>(this, outcome -> switch (outcome) {
+            case Outcome.Success<T> success -> function.apply(success.value());
+            case Outcome.Failure<T> failure -> Reply.failed(failure.cause());
+        });
+    }
+
+    /**
+     * Blocks until this reply completes, and returns its value. An interrupt cancels the reply.
+     *
+     * @throws IOException if the reply fails, with the failure as its cause and the same message
+     */
+    default T await() throws IOException, InterruptedException {
+        return switch (awaitOutcome()) {
+            case Outcome.Success<T>(T value) -> value;
+            case Outcome.Failure<T>(Throwable cause) -> throw new IOException(cause.getMessage(), cause);
+        };
+    }
+
+    /** Like {@link #await}, but returns a failure instead of throwing it. */
+    default Outcome<T> awaitOutcome() throws InterruptedException {
+        BlockingQueue<Outcome<T>> done = new ArrayBlockingQueue<>(1);
+        whenDone(done::add);
+        try {
+            return done.take();
+        } catch (InterruptedException stopped) {
+            cancel();
+            throw stopped;
+        }
     }
 }

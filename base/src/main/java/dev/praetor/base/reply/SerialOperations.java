@@ -23,7 +23,7 @@ public final class SerialOperations {
     /** Queues an operation, which starts on the executor. It runs even if the reply is canceled. */
     public <T> Reply<T> submit(Supplier<Reply<T>> operation) {
         PendingReply<T> reply = new PendingReply<>();
-        Runnable start = () -> Reply.done().then(_ -> operation.get()).whenDone(outcome -> {
+        Runnable start = () -> Reply.defer(operation).whenDone(outcome -> {
             executor.execute(this::startNext);
             reply.complete(outcome);
         });

@@ -145,8 +145,7 @@ final class IdleRequests {
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q request) {
-        return Reply.done()
-                .then(_ -> client.call(sender.server(), method, request, TIMEOUT))
+        return Reply.defer(() -> client.call(sender.server(), method, request, TIMEOUT))
                 .map(response -> {
                     succeeded.incrementAndGet();
                     return response;

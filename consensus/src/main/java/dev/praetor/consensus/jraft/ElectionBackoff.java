@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft;
 
+import dev.praetor.base.time.Backoff;
 import java.time.Duration;
 
 /**
@@ -43,7 +44,7 @@ record ElectionBackoff(long term, long sinceNanos, int elections) {
         if (excess <= 0) {
             return MIN_JITTER;
         }
-        Duration jitter = timeout.multipliedBy(1L << (excess - 1));
+        Duration jitter = new Backoff(timeout, timeout.multipliedBy(4)).exact(excess);
         return jitter.compareTo(MIN_JITTER) < 0 ? MIN_JITTER : jitter;
     }
 

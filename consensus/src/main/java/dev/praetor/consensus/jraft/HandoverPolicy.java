@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft;
 
+import dev.praetor.base.time.Backoff;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,7 +19,7 @@ final class HandoverPolicy {
     private static final Duration MIN_OUTAGE = Duration.ofSeconds(5);
 
     /** Limits the wait to about five minutes. */
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff BACKOFF = new Backoff(MIN_OUTAGE, Duration.ofSeconds(320));
 
     /** The number of consecutive failed checks, which began in {@link #term} at {@link #sinceNanos}. */
     private int failedChecks;
@@ -43,7 +44,7 @@ final class HandoverPolicy {
             sinceNanos = nowNanos;
         }
         failedChecks++;
-        long wait = MIN_OUTAGE.toNanos() << Math.min(failedTransfers, MAX_DOUBLINGS);
+        long wait = BACKOFF.exact(failedTransfers + 1L).toNanos();
         return failedChecks >= MIN_CHECKS && nowNanos - sinceNanos >= wait;
     }
 

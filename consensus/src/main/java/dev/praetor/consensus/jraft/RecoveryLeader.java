@@ -7,7 +7,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.CommandCodec;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -86,10 +85,8 @@ record RecoveryLeader(
         return true;
     }
 
-    private boolean takeSnapshot() {
-        CompletableFuture<Outcome<Void>> done = new CompletableFuture<>();
-        snapshot.get().whenDone(done::complete);
-        if (done.join() instanceof Outcome.Failure<Void>(Throwable cause)) {
+    private boolean takeSnapshot() throws InterruptedException {
+        if (snapshot.get().awaitOutcome() instanceof Outcome.Failure<Void>(Throwable cause)) {
             LOG.warn("failed to take a Raft snapshot for the recovery; retrying: {}", cause.getMessage());
             return false;
         }

@@ -1,5 +1,6 @@
 package dev.praetor.mesh.leaf;
 
+import dev.praetor.base.time.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.random.RandomGenerator;
@@ -14,7 +15,7 @@ final class RenewalSchedule {
     static final Duration MIN_DELAY = Duration.ofSeconds(10);
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final Duration MAX_RETRY = Duration.ofMinutes(1);
+    private static final Backoff BACKOFF = new Backoff(FIRST_RETRY, Duration.ofMinutes(1));
     private static final int MAX_WINDOWS = 10;
 
     /** The share of its lifetime by which every certificate is due. */
@@ -47,7 +48,6 @@ final class RenewalSchedule {
 
     /** Returns an exponential backoff with up to 50% jitter. */
     static Duration afterError(int failures, RandomGenerator random) {
-        long millis = Math.min(FIRST_RETRY.toMillis() << Math.clamp(failures - 1L, 0, 10), MAX_RETRY.toMillis());
-        return Duration.ofMillis(millis + random.nextLong(millis / 2));
+        return BACKOFF.jittered(failures, random);
     }
 }

@@ -3,7 +3,9 @@ package dev.praetor.mesh.source;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.QueryPacing;
 import dev.praetor.base.time.Timers;
 import dev.praetor.envoy.resource.Key;
 import dev.praetor.grpc.RpcStatuses;
@@ -33,17 +35,13 @@ final class InputWatch<R, T> implements Watch {
 
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
-    private static final Duration FIRST_RETRY = Duration.ofMillis(200);
-    private static final Duration MAX_RETRY = Duration.ofSeconds(15);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(15));
 
     /** Both sides log an error for each call of a method that the server lacks. */
     private static final Duration UNKNOWN_METHOD_INTERVAL = Duration.ofMinutes(5);
 
     /** Limits the cost of an index that keeps moving while the value stays the same. */
     private static final Duration AFTER_IRRELEVANT_CHANGE = Duration.ofMillis(50);
-
-    /** The minimum interval between queries that return the index they were sent with. */
-    private static final Duration SAME_INDEX_INTERVAL = Duration.ofSeconds(1);
 
     /** What all watches of a graph share. */
     record Context(Executor executor, SharedTokens tokens, Clock clock, Timers timers, RandomGenerator random) {}
@@ -60,10 +58,9 @@ final class InputWatch<R, T> implements Watch {
     private final InputQuery<R, T> query;
     private final Consumer<Result<T>> sink;
     private final Context context;
+    private final QueryPacing pacing = new QueryPacing(BACKOFF);
     private @Nullable Result<T> latest;
     private Runnable cancel = () -> {};
-    private long index;
-    private int failures;
     private boolean closed;
 
     private InputWatch(Key<?> key, InputQuery<R, T> query, Consumer<Result<T>> sink, Context context) {
@@ -97,7 +94,7 @@ final class InputWatch<R, T> implements Watch {
     private QueryOptions options(String token) {
         return new QueryOptionsBuilder()
                 .token(token)
-                .minQueryIndex(index)
+                .minQueryIndex(pacing.index())
                 .maxQueryTime(MAX_WAIT)
                 .allowStale(true)
                 // Lets a client agent serve even the first health query from its stream.
@@ -121,7 +118,7 @@ final class InputWatch<R, T> implements Watch {
             }
             case Outcome.Success<Optional<R>> _ -> {
                 context.tokens().suspect(token);
-                sendAfter(FIRST_RETRY);
+                sendAfter(BACKOFF.first());
             }
             case Outcome.Failure<Optional<R>>(Throwable cause) -> failed(cause, token);
         }
@@ -130,23 +127,18 @@ final class InputWatch<R, T> implements Watch {
     private void responded(R response, Duration took) {
         Result<T> result = query.reduce().apply(response);
         boolean changed = !result.equals(latest);
-        failures = 0;
         if (changed) {
             latest = result;
             sink.accept(result);
         }
         if (query.index() == null) {
+            pacing.reset();
             sendAfter(POLL_INTERVAL);
             return;
         }
-        long previous = index;
         long returned = query.index().applyAsLong(response);
-        index = returned == 0 ? 1 : returned;
-        if (index == previous) {
-            sendAfter(SAME_INDEX_INTERVAL.minus(took));
-        } else {
-            sendAfter(changed ? Duration.ZERO : AFTER_IRRELEVANT_CHANGE);
-        }
+        boolean irrelevant = !changed && returned != pacing.index();
+        sendAfter(pacing.responded(returned, took, irrelevant ? AFTER_IRRELEVANT_CHANGE : Duration.ZERO));
     }
 
     private void failed(Throwable cause, String token) {
@@ -158,12 +150,8 @@ final class InputWatch<R, T> implements Watch {
                 latest = Result.of(fallback);
                 sink.accept(latest);
             }
-            failures++;
-            if (ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD) {
-                sendAfter(UNKNOWN_METHOD_INTERVAL);
-            } else {
-                retry();
-            }
+            Duration delay = pacing.failedKeepingIndex(context.random());
+            sendAfter(ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD ? UNKNOWN_METHOD_INTERVAL : delay);
             return;
         }
         Status.Code code = RpcStatuses.of(cause).code();
@@ -171,26 +159,22 @@ final class InputWatch<R, T> implements Watch {
         if (denied || code == Status.Code.UNAUTHENTICATED) {
             context.tokens().suspect(token);
         }
-        if (failures++ == 0) {
+        if (pacing.failures() == 0) {
             log.atWarn()
                     .addKeyValue("input", key.describe())
                     .addKeyValue("error", error)
                     .log("failed to read proxy configuration; retrying");
         }
-        // Otherwise the index is kept, so that a lagging server cannot take the value back in time.
-        if (denied || !(latest instanceof Result.Available<T>)) {
-            index = 0;
-            latest = denied || failures > query.timeout()
-                    ? Result.failed("failed to read the " + key.describe() + ": " + error)
-                    : Result.waitingFor(new Retrying(key, error));
-            sink.accept(latest);
+        if (!denied && latest instanceof Result.Available<T>) {
+            sendAfter(pacing.failedKeepingIndex(context.random()));
+            return;
         }
-        retry();
-    }
-
-    private void retry() {
-        long pause = Math.min(FIRST_RETRY.toNanos() << Math.min(failures - 1, 10), MAX_RETRY.toNanos());
-        sendAfter(Duration.ofNanos(pause + context.random().nextLong(pause / 2)));
+        Duration delay = pacing.failed(context.random());
+        latest = denied || pacing.failures() > query.timeout()
+                ? Result.failed("failed to read the " + key.describe() + ": " + error)
+                : Result.waitingFor(new Retrying(key, error));
+        sink.accept(latest);
+        sendAfter(delay);
     }
 
     private void sendAfter(Duration pause) {

@@ -1,11 +1,8 @@
 package dev.praetor.migration.standby;
 
-import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 
 /** Lets the coordinator's virtual threads wait for replies. */
 public final class Replies {
@@ -13,15 +10,9 @@ public final class Replies {
 
     /** An interrupt cancels the reply. */
     public static <T> T await(Reply<T> reply) throws IOException {
-        BlockingQueue<Outcome<T>> done = new ArrayBlockingQueue<>(1);
-        reply.whenDone(done::add);
         try {
-            return switch (done.take()) {
-                case Outcome.Success<T>(T value) -> value;
-                case Outcome.Failure<T>(Throwable cause) -> throw new IOException(cause.getMessage(), cause);
-            };
+            return reply.await();
         } catch (InterruptedException stopped) {
-            reply.cancel();
             throw interrupted();
         }
     }

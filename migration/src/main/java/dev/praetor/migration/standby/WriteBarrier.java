@@ -33,7 +33,7 @@ final class WriteBarrier extends ForwardingConsensus {
                     ErrorCode.NO_LEADER, LeaderHold.NO_LEADER + ": the migration has paused writes"));
         }
         PendingReply<Submission> reply = new PendingReply<>();
-        Reply.done().then(_ -> super.apply(command, expectedTerm)).whenDone(outcome -> {
+        Reply.defer(() -> super.apply(command, expectedTerm)).whenDone(outcome -> {
             exit();
             reply.complete(outcome);
         });

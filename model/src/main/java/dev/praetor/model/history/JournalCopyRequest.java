@@ -1,5 +1,6 @@
 package dev.praetor.model.history;
 
+import dev.praetor.model.request.ServerClaim;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
 
@@ -20,4 +21,21 @@ public record JournalCopyRequest(
         int section,
         @Unsigned long applied,
         @Unsigned long through,
-        String after) {}
+        String after) implements ServerClaim {
+
+    @Override
+    public String sender() {
+        return server;
+    }
+
+    @Override
+    public String secret() {
+        return ticket;
+    }
+
+    /** Omits the ticket. */
+    @Override
+    public String toString() {
+        return "JournalCopyRequest[server=" + server + ", section=" + section + "]";
+    }
+}

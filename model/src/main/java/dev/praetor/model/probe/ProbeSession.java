@@ -1,9 +1,7 @@
 package dev.praetor.model.probe;
 
+import dev.praetor.model.request.ServerClaim;
 import dev.praetor.model.wire.GoStruct;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies a sequence of syncs between the leader and one server.
@@ -13,15 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param secret a random value that the leader confirms when the server calls back
  */
 @GoStruct("ProbeSession")
-public record ProbeSession(String leader, String server, String secret) {
+public record ProbeSession(String leader, String server, String secret) implements ServerClaim {
 
-    /** Compares the secrets in constant time. */
-    public boolean matches(@Nullable ProbeSession other) {
-        return other != null
-                && leader.equals(other.leader)
-                && server.equals(other.server)
-                && MessageDigest.isEqual(
-                        secret.getBytes(StandardCharsets.UTF_8), other.secret.getBytes(StandardCharsets.UTF_8));
+    @Override
+    public String sender() {
+        return leader;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.praetor.model.settings;
 
+import dev.praetor.model.request.ServerClaim;
 import dev.praetor.model.wire.GoStruct;
 
 /**
@@ -8,7 +9,12 @@ import dev.praetor.model.wire.GoStruct;
  * @param secret a random value, without which a caller could use the confirmation to test guesses of a credential
  */
 @GoStruct("SettingsOffer")
-public record SettingsOffer(SettingsFile file, String secret) {
+public record SettingsOffer(SettingsFile file, String secret) implements ServerClaim {
+
+    @Override
+    public String sender() {
+        return file.server();
+    }
 
     /** Omits the secret. */
     @Override

@@ -154,7 +154,7 @@ public final class StoreQuota {
 
     private Reply<Submission> applyClaimed(Command command, long expectedTerm, long bytes) {
         PendingReply<Submission> reply = new PendingReply<>();
-        Reply.done().then(_ -> raft.apply(command, expectedTerm)).whenDone(outcome -> {
+        Reply.defer(() -> raft.apply(command, expectedTerm)).whenDone(outcome -> {
             release(bytes);
             reply.complete(outcome);
         });

@@ -3,6 +3,7 @@ package dev.praetor.server.auth;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
@@ -27,10 +28,10 @@ public final class FollowerTokenResolver implements TokenResolver {
     /** Secrets created through the API are UUIDs. */
     private static final int MAX_SECRET_LENGTH = 256;
 
-    /** The backoff doubles up to the maximum, for a total wait of about two seconds. */
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(1), Duration.ofMillis(1024));
 
-    private static final Duration MAX_BACKOFF = Duration.ofMillis(1024);
+    /** These add up to about two seconds. */
+    private static final int MAX_WAITS = 11;
 
     private final StateTokenResolver local;
     private final Leader leader;
@@ -72,7 +73,7 @@ public final class FollowerTokenResolver implements TokenResolver {
         PendingReply<Permissions> permissions = new PendingReply<>();
         leader.find(token).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<?>) {
-                await(token, INITIAL_BACKOFF, permissions);
+                await(token, 1, permissions);
             } else {
                 resolve(token, permissions);
             }
@@ -84,12 +85,12 @@ public final class FollowerTokenResolver implements TokenResolver {
         return !token.isEmpty() && token.length() <= MAX_SECRET_LENGTH && leader.isRemote() && !local.has(token);
     }
 
-    private void await(String token, Duration backoff, PendingReply<Permissions> permissions) {
-        if (local.has(token) || backoff.compareTo(MAX_BACKOFF) > 0) {
+    private void await(String token, int attempt, PendingReply<Permissions> permissions) {
+        if (local.has(token) || attempt > MAX_WAITS) {
             resolve(token, permissions);
             return;
         }
-        timers.schedule(backoff, () -> await(token, backoff.multipliedBy(2), permissions));
+        timers.schedule(BACKOFF.exact(attempt), () -> await(token, attempt + 1, permissions));
     }
 
     private void resolve(String token, PendingReply<Permissions> permissions) {

@@ -2,6 +2,7 @@ package dev.praetor.server.backup;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.backup.BackupStatus;
@@ -20,10 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BackupSchedule {
 
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
-
-    /** The retry delay doubles this often, up to 40 seconds. */
-    private static final int MAX_DOUBLINGS = 3;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(5), Duration.ofSeconds(40));
 
     private final BackupPlan plan;
     private final SavedSnapshot.Archive source;
@@ -103,7 +101,7 @@ public final class BackupSchedule {
     }
 
     private Duration retryDelay(int failures) {
-        Duration delay = FIRST_RETRY.multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS));
+        Duration delay = BACKOFF.exact(failures);
         return delay.compareTo(plan.interval()) < 0 ? delay : plan.interval();
     }
 

@@ -9,6 +9,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.reply.SerialOperations;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CAConfigurationBuilder;
@@ -45,7 +46,7 @@ final class CaManager {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.connect.ca");
     private static final Duration MAINTENANCE_PERIOD = Duration.ofHours(1);
     private static final Duration MIN_RETRY = Duration.ofSeconds(1);
-    private static final Duration MAX_RETRY = Duration.ofMinutes(1);
+    private static final Backoff BACKOFF = new Backoff(MIN_RETRY, Duration.ofMinutes(1));
 
     private final CaTools tools;
     private final long term;
@@ -62,7 +63,7 @@ final class CaManager {
     private boolean closed;
 
     @GuardedBy("this")
-    private Duration retryDelay = MIN_RETRY;
+    private int failures;
 
     @GuardedBy("this")
     private Timers.@Nullable Timeout timer;
@@ -157,7 +158,7 @@ final class CaManager {
                     ? transitions.apply(config, null, false)
                     : transitions
                             .resume(config, root)
-                            .otherwise(_ -> Reply.done().then(_ -> transitions.apply(config, null, false)));
+                            .otherwise(_ -> Reply.defer(() -> transitions.apply(config, null, false)));
         }));
     }
 
@@ -257,8 +258,7 @@ final class CaManager {
 
     /** Installs a transition's result, or logs its failure and schedules a retry. */
     private Reply<Authority> supervised(Supplier<Reply<Authority>> transition) {
-        return Reply.done()
-                .then(_ -> isClosed() ? Reply.<Authority>failed(stopped()) : transition.get())
+        return Reply.defer(() -> isClosed() ? Reply.<Authority>failed(stopped()) : transition.get())
                 .map(this::install)
                 .otherwise(cause -> {
                     failed(cause);
@@ -277,7 +277,7 @@ final class CaManager {
             authority = next;
             checkedAt = tools.now();
             lastFailure = null;
-            retryDelay = MIN_RETRY;
+            failures = 0;
         }
         next.signer().published();
         if (previous == null) {
@@ -308,8 +308,8 @@ final class CaManager {
             }
             lastFailure = cause;
             lastFailureNanos = tools.clock().nanoTime();
-            delay = retryDelay;
-            retryDelay = Collections.min(List.of(delay.multipliedBy(2), MAX_RETRY));
+            failures++;
+            delay = BACKOFF.exact(failures);
         }
         LOG.atError()
                 .addKeyValue("error", cause.getMessage())

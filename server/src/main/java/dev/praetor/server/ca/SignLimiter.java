@@ -56,7 +56,7 @@ final class SignLimiter {
                 result.fail(cause);
                 return;
             }
-            Reply.done().then(_ -> operation.get()).whenDone(outcome -> {
+            Reply.defer(operation).whenDone(outcome -> {
                 release();
                 result.complete(outcome);
             });

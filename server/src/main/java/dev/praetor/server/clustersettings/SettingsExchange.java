@@ -8,17 +8,11 @@ import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.SettingsOffer;
 import dev.praetor.model.settings.SettingsUpdate;
 import dev.praetor.model.settings.StoredSettings;
-import dev.praetor.protocol.Method;
-import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.SettingsMethods;
 import dev.praetor.protocol.settings.LocalSettings;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.PeerCalls;
 import dev.praetor.state.settings.SettingsStateModule;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +33,12 @@ final class SettingsExchange {
     private final ServerContext context;
     private final LocalSettings local;
     private final SettingsOffer own;
+    private final PeerCalls calls;
 
     SettingsExchange(ServerContext context, LocalSettings local) {
         this.context = context;
         this.local = local;
+        calls = new PeerCalls(context.consensus(), context.tools().links());
         own = new SettingsOffer(
                 new SettingsFile(context.settings().nodeId(), local.installation(), local.file()),
                 UUID.randomUUID().toString());
@@ -71,15 +67,12 @@ final class SettingsExchange {
         // An older leader would log an error for each attempt.
         return context.features()
                 .require(Feature.SETTINGS)
-                .then(_ -> call(leadership.leaderId(), SettingsMethods.OFFER, own));
+                .then(_ -> calls.call(leadership.leaderId(), SettingsMethods.OFFER, own, TIMEOUT));
     }
 
     /** Returns whether this server has made an offer. */
     boolean confirms(SettingsOffer offer) {
-        return MessageDigest.isEqual(
-                        own.secret().getBytes(StandardCharsets.UTF_8),
-                        offer.secret().getBytes(StandardCharsets.UTF_8))
-                && own.equals(offer);
+        return own.matches(offer);
     }
 
     /** Stores an offer once its server has confirmed it. The leader's file comes first, so it wins the first merge. */
@@ -92,7 +85,7 @@ final class SettingsExchange {
         }
         // Reading the state first makes the update fail if a newer file of that server overtakes this one.
         SettingsState state = states.get();
-        return call(file.server(), SettingsMethods.CONFIRM, offer)
+        return calls.confirm(SettingsMethods.CONFIRM, offer, TIMEOUT)
                 .then(confirmed -> confirmed
                         ? store(state, SettingsMerge.merge(settings(state), file), file.server())
                         : Reply.of(false));
@@ -149,13 +142,5 @@ final class SettingsExchange {
 
     private List<String> peers() {
         return context.consensus().members().stream().map(Member::id).toList();
-    }
-
-    private Reply<Boolean> call(String id, Method<SettingsOffer, Boolean> method, SettingsOffer offer) {
-        ServerLinks links = context.tools().links();
-        ServerAddress address = links == null ? null : links.servers().server(id);
-        return links == null || address == null
-                ? Reply.failed(new RpcException("the address of server " + id + " is unknown"))
-                : new PeerClient(links.calls()).call(address, method, offer, TIMEOUT);
     }
 }

@@ -132,7 +132,7 @@ public final class SettingsModule implements ServerModule {
         outdated = sending;
         if (!sending) {
             sending = true;
-            Reply.done().then(_ -> current.synchronize(state)).whenDone(outcome -> onExecutor(() -> sent(outcome)));
+            Reply.defer(() -> current.synchronize(state)).whenDone(outcome -> onExecutor(() -> sent(outcome)));
         }
     }
 

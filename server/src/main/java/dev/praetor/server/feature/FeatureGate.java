@@ -100,7 +100,7 @@ public final class FeatureGate extends ForwardingConsensus {
             if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
                 reply.succeed(new Submission.NotAccepted(ErrorCode.of(cause), String.valueOf(cause.getMessage())));
             } else {
-                Reply.done().then(_ -> apply(command, expectedTerm)).whenDone(reply::complete);
+                Reply.defer(() -> apply(command, expectedTerm)).whenDone(reply::complete);
             }
         });
         return reply;

@@ -63,9 +63,7 @@ final class Surveyor {
         waiting = new ArrayList<>();
         running = true;
         for (String id : ids) {
-            Reply.done()
-                    .then(_ -> source.fetch(id))
-                    .whenDone(outcome -> executor.execute(() -> round.record(id, outcome)));
+            Reply.defer(() -> source.fetch(id)).whenDone(outcome -> executor.execute(() -> round.record(id, outcome)));
         }
     }
 

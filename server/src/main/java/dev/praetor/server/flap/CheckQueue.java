@@ -32,7 +32,7 @@ final class CheckQueue {
     <T> Reply<T> submit(Set<CheckKey> checks, Supplier<Reply<T>> write) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         PendingReply<T> reply = new PendingReply<>();
-        Runnable start = () -> Reply.done().then(_ -> write.get()).whenDone(outcome -> {
+        Runnable start = () -> Reply.defer(write).whenDone(outcome -> {
             leave(checks, done);
             done.complete(true);
             reply.complete(outcome);

@@ -16,6 +16,7 @@ import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
+import dev.praetor.server.route.PeerCalls;
 import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import java.util.Objects;
 import java.util.UUID;
@@ -70,7 +71,10 @@ public final class HeartbeatModule implements ServerModule {
         AgentRules rules =
                 new AgentRules(context.datacenter(), context.consensus(), members, context.agentlessReserved());
         task = registry.leaderTask("heartbeats", executor -> new LivenessTask(context, rules, () -> timings, executor));
-        ReportCalls calls = new ReportCalls(context, task());
+        ReportCalls calls = new ReportCalls(
+                context,
+                task(),
+                new PeerCalls(context.consensus(), context.tools().links()));
         HeartbeatReporter reporter = new HeartbeatReporter(
                 context,
                 receiver,

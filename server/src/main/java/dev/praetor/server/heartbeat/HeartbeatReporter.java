@@ -167,8 +167,7 @@ final class HeartbeatReporter {
         sending = true;
         sentAt = now;
         AgentReports reports = new AgentReports(current, open == null, receiver.takeReports(MAX_REPORTS));
-        Reply.done()
-                .then(_ ->
+        Reply.defer(() ->
                         link.send(leadership.leaderId(), reports, timings.get().patience()))
                 .whenDone(outcome -> executor.execute(() -> sent(current, outcome)));
     }

@@ -7,7 +7,6 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.JournalCopy;
 import dev.praetor.model.history.JournalCopyRequest;
-import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.UnsupportedMethods;
 import java.util.ArrayDeque;
@@ -62,7 +61,7 @@ public final class JournalCopier {
 
     /** Whether this server sent the request and awaits the response. */
     public boolean isPending(JournalCopyRequest request) {
-        return request.equals(pending);
+        return request.matches(pending);
     }
 
     /**
@@ -70,7 +69,7 @@ public final class JournalCopier {
      * connection to its own address, that it sent the request.
      */
     public Reply<JournalCopy> serve(JournalCopyRequest request) {
-        return peers.call(request.server(), HistoryMethods.CONFIRM_COPY, request)
+        return peers.confirm(request)
                 .otherwise(_ -> Reply.of(false))
                 .then(confirmed -> confirmed
                         ? Reply.by(executor, () -> page(request))
@@ -157,7 +156,7 @@ public final class JournalCopier {
 
         private void request(Section section, JournalCopyRequest request) {
             pending = request;
-            peers.call(ids.get(peer), HistoryMethods.COPY, request).whenDone(outcome -> {
+            peers.copy(ids.get(peer), request).whenDone(outcome -> {
                 pending = null;
                 executor.execute(() -> {
                     if (!Tasks.run("history_copy", () -> receive(section, outcome))) {

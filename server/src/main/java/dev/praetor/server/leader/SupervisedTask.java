@@ -1,6 +1,7 @@
 package dev.praetor.server.leader;
 
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -13,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SupervisedTask implements LeaderTask {
 
-    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
-    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     private final String name;
     private final Executor executor;
@@ -22,7 +22,7 @@ final class SupervisedTask implements LeaderTask {
 
     private @Nullable LeaderTask delegate;
     private Timers.@Nullable Timeout restart;
-    private Duration delay = FIRST_DELAY;
+    private int failures;
     private boolean leading;
     private long term;
 
@@ -53,7 +53,7 @@ final class SupervisedTask implements LeaderTask {
     public void start(long newTerm) {
         leading = true;
         term = newTerm;
-        delay = FIRST_DELAY;
+        failures = 0;
         run(() -> delegate().start(newTerm));
     }
 
@@ -82,9 +82,8 @@ final class SupervisedTask implements LeaderTask {
             return;
         }
         long failedTerm = term;
-        restart = timers.schedule(delay, () -> executor.execute(() -> restart(failedTerm)));
-        Duration doubled = delay.multipliedBy(2);
-        delay = doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;
+        failures++;
+        restart = timers.schedule(BACKOFF.exact(failures), () -> executor.execute(() -> restart(failedTerm)));
     }
 
     private void restart(long failedTerm) {

@@ -6,20 +6,16 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.probe.ProbeReports;
 import dev.praetor.model.probe.ProbeSession;
 import dev.praetor.model.probe.ProbeSync;
-import dev.praetor.protocol.Method;
 import dev.praetor.protocol.ProbeMethods;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.PeerCalls;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Both ends of the {@link ProbeMethods}, and their authentication. The leader calls itself directly. Thread-safe.
@@ -34,7 +30,7 @@ final class ProbeCalls {
 
     private final String self;
     private final Consensus consensus;
-    private final @Nullable ServerLinks links;
+    private final PeerCalls peers;
     private final ProbeWorker worker;
 
     /** The sessions that this server is opening as the leader, by server ID. */
@@ -43,7 +39,7 @@ final class ProbeCalls {
     ProbeCalls(ServerContext context, ProbeWorker worker) {
         this.self = context.settings().nodeId();
         this.consensus = context.consensus();
-        this.links = context.tools().links();
+        this.peers = new PeerCalls(context.consensus(), context.tools().links());
         this.worker = worker;
     }
 
@@ -63,7 +59,7 @@ final class ProbeCalls {
         }
         opening.put(server, session);
         PendingReply<Boolean> opened = new PendingReply<>();
-        call(server, ProbeMethods.OPEN, session).whenDone(outcome -> {
+        peers.call(server, ProbeMethods.OPEN, session, TIMEOUT).whenDone(outcome -> {
             opening.remove(server, session);
             opened.complete(outcome);
         });
@@ -72,14 +68,14 @@ final class ProbeCalls {
 
     Reply<ProbeReports> sync(ProbeSync request) {
         String server = request.session().server();
-        return server.equals(self) ? onSync(request) : call(server, ProbeMethods.SYNC, request);
+        return server.equals(self) ? onSync(request) : peers.call(server, ProbeMethods.SYNC, request, TIMEOUT);
     }
 
     private Reply<Boolean> onOpen(ProbeSession session) {
         if (!namesLeader(session)) {
             return Reply.failed(notFromLeader());
         }
-        return call(session.leader(), ProbeMethods.CONFIRM, session).map(confirmed -> {
+        return peers.confirm(ProbeMethods.CONFIRM, session, TIMEOUT).map(confirmed -> {
             if (!confirmed) {
                 throw notFromLeader();
             }
@@ -101,13 +97,5 @@ final class ProbeCalls {
 
     private static RpcException notFromLeader() {
         return new RpcException("only the leader may assign probes");
-    }
-
-    private <Q, R> Reply<R> call(String server, Method<Q, R> method, Q request) {
-        ServerAddress address = links == null ? null : links.servers().server(server);
-        if (links == null || address == null) {
-            return Reply.failed(new RpcException("server address is unknown"));
-        }
-        return new PeerClient(links.calls()).call(address, method, request, TIMEOUT);
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.server.raft;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
@@ -23,6 +24,7 @@ final class BootstrapExpect {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final int ATTEMPTS = 6;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(64));
 
     /** The Raft log to bootstrap. */
     interface Log {
@@ -158,10 +160,10 @@ final class BootstrapExpect {
         if (attempt + 1 == ATTEMPTS) {
             // Check again when the next server joins, or after a delay.
             querying = false;
-            timers.schedule(Duration.ofSeconds(1L << ATTEMPTS), this::check);
+            timers.schedule(BACKOFF.max(), this::check);
             return;
         }
-        Duration delay = Duration.ofSeconds(1L << attempt);
+        Duration delay = BACKOFF.exact(attempt + 1L);
         LOG.atError()
                 .addKeyValue("server", server.address().nodeName())
                 .addKeyValue("retry_interval", delay.toSeconds() + "s")

@@ -1,6 +1,7 @@
 package dev.praetor.server.raft;
 
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.MemberStatus;
@@ -27,8 +28,7 @@ public record MissingClusterWarning(
         int expect, IntSupplier found, BooleanSupplier done, Timers timers, Consumer<String> log) {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
-    private static final Duration FIRST = Duration.ofSeconds(5);
-    private static final Duration MAX_INTERVAL = Duration.ofMinutes(10);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(10));
 
     /** Creates an instance that writes warnings to the server's log. */
     public static MissingClusterWarning of(
@@ -56,20 +56,19 @@ public record MissingClusterWarning(
 
     /** Schedules the first check. */
     public void start() {
-        scheduleCheck(FIRST);
+        scheduleCheck(1);
     }
 
-    private void scheduleCheck(Duration delay) {
-        timers.schedule(delay, () -> check(delay));
+    private void scheduleCheck(int number) {
+        timers.schedule(BACKOFF.exact(number), () -> check(number));
     }
 
-    private void check(Duration delay) {
+    private void check(int number) {
         if (done.getAsBoolean()) {
             return;
         }
         Tasks.run("missing_cluster", this::report);
-        Duration next = delay.multipliedBy(2);
-        scheduleCheck(next.compareTo(MAX_INTERVAL) < 0 ? next : MAX_INTERVAL);
+        scheduleCheck(number + 1);
     }
 
     private void report() {

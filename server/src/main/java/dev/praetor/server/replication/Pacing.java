@@ -1,5 +1,6 @@
 package dev.praetor.server.replication;
 
+import dev.praetor.base.time.Backoff;
 import java.time.Duration;
 
 /**
@@ -36,12 +37,7 @@ public record Pacing(long freeNanos, int failures, Duration first) {
     }
 
     private Duration backoff() {
-        if (failures == 0) {
-            return Duration.ZERO;
-        }
-        // Twenty doublings always exceed the maximum.
-        Duration delay = first.multipliedBy(1L << Math.min(failures - 1, 20));
-        return delay.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : delay;
+        return failures == 0 ? Duration.ZERO : new Backoff(first, MAX_BACKOFF).exact(failures);
     }
 
     /** Returns the pacing after a round starts. */

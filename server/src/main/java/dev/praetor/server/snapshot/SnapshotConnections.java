@@ -12,7 +12,7 @@ import dev.praetor.rpc.SnapshotExchange;
 import dev.praetor.rpc.SnapshotRpcHandler;
 import dev.praetor.server.route.WriteOrigins;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
+import java.io.InterruptedIOException;
 
 /** Serves snapshot connections on the server port (first byte 5), each on its connection's thread. */
 public final class SnapshotConnections implements SnapshotRpcHandler {
@@ -69,9 +69,12 @@ public final class SnapshotConnections implements SnapshotRpcHandler {
         SnapshotMessages.writeResponse(exchange, new SnapshotResponse(message, QueryMetaCodec.ZERO));
     }
 
-    private static <T> Outcome<T> await(Reply<T> reply) {
-        CompletableFuture<Outcome<T>> done = new CompletableFuture<>();
-        reply.whenDone(done::complete);
-        return done.join();
+    private static <T> Outcome<T> await(Reply<T> reply) throws InterruptedIOException {
+        try {
+            return reply.awaitOutcome();
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the server is shutting down");
+        }
     }
 }

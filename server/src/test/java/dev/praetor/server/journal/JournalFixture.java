@@ -12,13 +12,12 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRecord;
+import dev.praetor.model.history.JournalCopy;
 import dev.praetor.model.history.JournalCopyRequest;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.protocol.HistoryMethods;
-import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.state.Applied;
@@ -60,15 +59,17 @@ final class JournalFixture implements AutoCloseable {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // each method gets its own response type
-        public <R> Reply<R> call(String id, Method<JournalCopyRequest, R> method, JournalCopyRequest request) {
-            if (peer == null || peerIsDown) {
-                return Reply.failed(new RpcException("unreachable"));
-            }
-            Reply<?> reply = method.equals(HistoryMethods.COPY)
-                    ? peer.copier.serve(request)
+        public Reply<JournalCopy> copy(String id, JournalCopyRequest request) {
+            return peer == null || peerIsDown
+                    ? Reply.failed(new RpcException("unreachable"))
+                    : peer.copier.serve(request);
+        }
+
+        @Override
+        public Reply<Boolean> confirm(JournalCopyRequest request) {
+            return peer == null || peerIsDown
+                    ? Reply.failed(new RpcException("unreachable"))
                     : Reply.of(peer.copier.isPending(request));
-            return (Reply<R>) reply;
         }
     };
 

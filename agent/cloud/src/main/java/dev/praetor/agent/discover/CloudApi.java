@@ -8,6 +8,7 @@ import dev.praetor.base.http.WebResponse;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.base.text.TextDecoder;
 import dev.praetor.base.text.TextException;
+import dev.praetor.base.time.Backoff;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URLEncoder;
@@ -40,6 +41,8 @@ final class CloudApi {
 
     /** A longer {@code Retry-After} fails the attempt, and {@code retry_interval} applies instead. */
     private static final long MAX_RETRY_SECONDS = 10;
+
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(MAX_RETRY_SECONDS));
 
     private final CloudEnvironment environment;
     private final Set<String> secrets = new HashSet<>();
@@ -96,7 +99,9 @@ final class CloudApi {
         for (int retries = 0; ; retries++) {
             WebResponse response = environment.transport().send(call);
             String retryAfter = response.header("retry-after");
-            long seconds = retryAfter.matches("[0-9]{1,9}") ? Long.parseLong(retryAfter) : 1L << retries;
+            long seconds = retryAfter.matches("[0-9]{1,9}")
+                    ? Long.parseLong(retryAfter)
+                    : BACKOFF.exact(retries + 1L).toSeconds();
             if (!isTransient(call, response) || retries == MAX_RETRIES || seconds > MAX_RETRY_SECONDS) {
                 return response;
             }

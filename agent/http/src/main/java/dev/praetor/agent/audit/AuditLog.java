@@ -138,7 +138,7 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
     }
 
     private void lookUp(String token, Consumer<Outcome<Permissions>> result) {
-        Reply.done().then(_ -> permissions.of(token)).whenDone(result);
+        Reply.defer(() -> permissions.of(token)).whenDone(result);
     }
 
     private static TokenSummary summarize(Outcome<Permissions> outcome) {

@@ -62,7 +62,7 @@ final class GuardedStream implements Streaming {
 
         private void check() {
             // Starting from a reply turns an exception of the resolver into a failure.
-            Reply.done().then(_ -> authorize.get()).whenDone(outcome -> {
+            Reply.defer(authorize).whenDone(outcome -> {
                 if (outcome instanceof Outcome.Failure<Permissions>(RpcException _)) {
                     output.end();
                 } else {

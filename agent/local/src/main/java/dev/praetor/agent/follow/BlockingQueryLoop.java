@@ -3,7 +3,9 @@ package dev.praetor.agent.follow;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.QueryPacing;
 import dev.praetor.base.time.Timers;
 import java.time.Duration;
 import java.util.function.LongFunction;
@@ -13,17 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Watches a result with consecutive blocking queries. After a failure it reads the current state again, with
- * exponential backoff from 1 s to one minute plus up to 50% jitter. A query that returns immediately with the same
- * index also causes a backoff.
+ * exponential backoff from 1 s to one minute plus up to 50% jitter. {@link QueryPacing} has the other rules.
  *
  * <p>Each query is started by a timer, not by the previous completion, so a burst of changes costs one query per tick
  * and ready replies do not recurse. Thread-safe; the lock is never held during callbacks.
  */
 public final class BlockingQueryLoop<R> implements AutoCloseable {
 
-    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
-    private static final Duration SUSPICIOUSLY_SHORT = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     /**
      * The query to watch.
@@ -50,10 +49,7 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
     private final RandomGenerator random;
 
     @GuardedBy("this")
-    private long index;
-
-    @GuardedBy("this")
-    private int failures;
+    private final QueryPacing pacing = new QueryPacing(BACKOFF);
 
     @GuardedBy("this")
     private boolean closed;
@@ -92,7 +88,7 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
             if (closed) {
                 return;
             }
-            after = index;
+            after = pacing.index();
         }
         long started = clock.nanoTime();
         Reply<R> reply = subject.read().apply(after);
@@ -122,11 +118,7 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
             if (closed) {
                 return;
             }
-            boolean returnedEarly = newIndex == index && elapsed.compareTo(SUSPICIOUSLY_SHORT) < 0;
-            // The index goes backward after a restore. Reset it, or the next query could block indefinitely.
-            index = Long.compareUnsigned(newIndex, index) < 0 ? 0 : newIndex;
-            failures = 0;
-            delay = returnedEarly ? backoff(1) : minInterval;
+            delay = pacing.responded(newIndex, elapsed, minInterval);
         }
         listener.responded(response);
         continueAfter(delay);
@@ -139,18 +131,10 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
             if (closed) {
                 return;
             }
-            index = 0;
-            failures++;
-            delay = backoff(failures);
+            delay = pacing.failed(random);
         }
         listener.failed(cause);
         continueAfter(delay);
-    }
-
-    private Duration backoff(int attempts) {
-        long doubled = MIN_BACKOFF.toNanos() << Math.clamp(attempts - 1L, 0, 10);
-        long delay = Math.min(doubled, MAX_BACKOFF.toNanos());
-        return Duration.ofNanos(delay + random.nextLong(delay / 2));
     }
 
     private synchronized void continueAfter(Duration delay) {

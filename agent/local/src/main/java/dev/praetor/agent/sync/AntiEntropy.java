@@ -374,7 +374,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     }
 
     private void write(SyncStep step, Consumer<Boolean> settled) {
-        Reply.done().then(ready -> writer.write(step)).whenDone(outcome -> {
+        Reply.defer(() -> writer.write(step)).whenDone(outcome -> {
             boolean done = false;
             try {
                 done = onWritten(step, outcome);

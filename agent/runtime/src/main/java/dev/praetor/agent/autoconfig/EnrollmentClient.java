@@ -5,6 +5,7 @@ import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.go.GoHosts;
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.Method;
@@ -21,8 +22,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -35,8 +34,7 @@ final class EnrollmentClient {
 
     private static final Logger log = LoggerFactory.getLogger("agent.auto_config");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final long FIRST_RETRY_MILLIS = 500;
-    private static final long MAX_RETRY_MILLIS = 60_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1));
 
     /** Builds the request for each round, so that a replaced token takes effect. */
     @FunctionalInterface
@@ -62,14 +60,12 @@ final class EnrollmentClient {
         Dialer dialer =
                 new Dialer(loops, security, GoAddress.of(config.network().bind()));
         try (ConnectionPool pool = new ConnectionPool(dialer, PoolSettings.CLIENT)) {
-            for (long delay = FIRST_RETRY_MILLIS;
-                    needed.getAsBoolean();
-                    delay = Math.min(2 * delay, MAX_RETRY_MILLIS)) {
+            for (int attempt = 1; needed.getAsBoolean(); attempt++) {
                 R response = callEach(pool, method, requests);
                 if (response != null) {
                     return response;
                 }
-                Thread.sleep(delay + ThreadLocalRandom.current().nextLong(delay / 2));
+                Thread.sleep(BACKOFF.jittered(attempt, ThreadLocalRandom.current()));
             }
             return null;
         } finally {
@@ -88,11 +84,10 @@ final class EnrollmentClient {
         }
         for (InetSocketAddress address : resolve()) {
             ServerAddress server = new ServerAddress(config.node().datacenter(), "", address, true);
-            BlockingQueue<Outcome<R>> result = new ArrayBlockingQueue<>(1);
-            pool.call(server, method.name(), request, TIMEOUT)
+            Outcome<R> outcome = pool.call(server, method.name(), request, TIMEOUT)
                     .map(body -> MsgpackReader.decode(body, method.replyCodec()))
-                    .whenDone(result::add);
-            switch (result.take()) {
+                    .awaitOutcome();
+            switch (outcome) {
                 case Outcome.Success<R>(R response) -> {
                     return response;
                 }

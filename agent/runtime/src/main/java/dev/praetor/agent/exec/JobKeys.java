@@ -1,7 +1,6 @@
 package dev.praetor.agent.exec;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.base.reply.Outcome;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
@@ -13,11 +12,8 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
-import dev.praetor.protocol.RpcResponse;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,11 +54,6 @@ record JobKeys(Router router, String datacenter, String node, Supplier<String> t
     }
 
     private <Q, R> R call(Method<Q, R> method, Q request) throws IOException, InterruptedException {
-        BlockingQueue<Outcome<RpcResponse<R>>> outcomes = new ArrayBlockingQueue<>(1);
-        router.call(method, request, Caller.SELF).whenDone(outcomes::add);
-        return switch (outcomes.take()) {
-            case Outcome.Success<RpcResponse<R>>(RpcResponse<R> response) -> response.value();
-            case Outcome.Failure<RpcResponse<R>>(Throwable cause) -> throw new IOException(cause.getMessage(), cause);
-        };
+        return router.call(method, request, Caller.SELF).await().value();
     }
 }

@@ -33,7 +33,7 @@ record ClusterCaSnapshot(EnrolledAgent agent) implements Routine {
         if (self != null
                 && consensus.stats().lastSnapshotIndex() + state.offset()
                         < Math.max(self.modifyIndex(), authority.modifyIndex())) {
-            Routine.await(consensus.takeSnapshot());
+            consensus.takeSnapshot().await();
         }
         return INTERVAL;
     }

@@ -108,12 +108,12 @@ final class ClusterRejoin implements Routine {
         if (keys.equals(before)) {
             return true;
         }
-        if (!Routine.await(gossip.pools().lan().replaceKeys(before, keys))) {
+        if (!gossip.pools().lan().replaceKeys(before, keys).await()) {
             return false;
         }
         Pool wan = gossip.pools().wan();
         if (wan != null) {
-            Routine.await(wan.replaceKeys(wan.keys(), keys));
+            wan.replaceKeys(wan.keys(), keys).await();
         }
         log.atInfo().addKeyValue("server", source.address()).log("received the current gossip keys");
         return true;

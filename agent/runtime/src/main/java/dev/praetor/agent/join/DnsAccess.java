@@ -78,7 +78,9 @@ final class DnsAccess implements Routine {
                 agent.config().get().node().datacenter(),
                 new QueryOptionsBuilder().token(secret).allowStale(allowStale).build());
         try {
-            return Routine.await(agent.router().call(AclMethods.TOKEN_READ, request, Caller.SELF))
+            return agent.router()
+                    .call(AclMethods.TOKEN_READ, request, Caller.SELF)
+                    .await()
                     .value()
                     .token();
         } catch (IOException e) {

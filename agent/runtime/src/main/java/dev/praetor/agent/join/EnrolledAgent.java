@@ -67,6 +67,6 @@ public record EnrolledAgent(
             throws IOException, InterruptedException {
         NodeProof proof =
                 NodeProof.sign(method.name(), credentials.certificate().pem(), credentials.key(), csr, now());
-        return Routine.await(router.call(method, proof, Caller.SELF)).value();
+        return router.call(method, proof, Caller.SELF).await().value();
     }
 }

@@ -39,7 +39,7 @@ final class KeyRotationSnapshot implements Routine {
         StateSnapshot state = consensus.snapshot();
         if (consensus.stats().lastSnapshotIndex() + state.offset()
                 < state.table(JoinTables.NODES).lastChange()) {
-            Routine.await(consensus.takeSnapshot());
+            consensus.takeSnapshot().await();
         }
         coveredKeys = keys;
         return INTERVAL;

@@ -25,15 +25,11 @@ import org.slf4j.LoggerFactory;
 /** Does this agent's part in each phase of a CA rotation, and confirms it once it is on disk. Owned by one thread. */
 final class RotationFollower implements Routine {
     private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
-    private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
-    private static final Duration MIN_RETRY_DELAY = Duration.ofSeconds(1);
-    private static final int MAX_BACKOFF = 15;
 
     private final EnrolledAgent agent;
     private final CredentialFiles files;
     private final CertificateRenewal renewal;
     private final TrustWatch watch;
-    private int backoff;
 
     RotationFollower(EnrolledAgent agent, CredentialFiles files, CertificateRenewal renewal) {
         this.agent = agent;
@@ -47,11 +43,9 @@ final class RotationFollower implements Routine {
         IndexedClusterTrust response;
         try {
             response = watch.next();
-            backoff = 0;
         } catch (IOException e) {
             // Other components report unreachable servers, and servers of earlier releases lack the method.
-            backoff = Math.min(backoff + 1, MAX_BACKOFF);
-            return MIN_RETRY_DELAY.multipliedBy(backoff);
+            return watch.delay();
         }
         ClusterTrust trust = response.trust();
         try {
@@ -62,13 +56,15 @@ final class RotationFollower implements Routine {
             watch.forget();
             throw e;
         }
-        return MIN_INTERVAL;
+        return watch.delay();
     }
 
     private IndexedClusterTrust read(QueryOptions options) throws IOException, InterruptedException {
         DCSpecificRequest request = new DCSpecificRequest(
                 agent.config().get().node().datacenter(), null, QuerySourceCodec.ZERO, "", options);
-        return Routine.await(agent.router().call(ClusterCaMethods.TRUST, request, Caller.SELF))
+        return agent.router()
+                .call(ClusterCaMethods.TRUST, request, Caller.SELF)
+                .await()
                 .value();
     }
 

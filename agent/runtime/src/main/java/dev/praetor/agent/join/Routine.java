@@ -1,11 +1,8 @@
 package dev.praetor.agent.join;
 
-import dev.praetor.base.reply.Outcome;
-import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Backoff;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,6 +10,8 @@ import org.slf4j.LoggerFactory;
 /** A background job that runs on its own virtual thread until that thread is interrupted. */
 @FunctionalInterface
 interface Routine {
+
+    Backoff ROUND_BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
     /** Does whatever is due, and returns the delay until the next round. */
     Duration runOnce() throws IOException, InterruptedException;
@@ -37,32 +36,12 @@ interface Routine {
                     (failures < 4 ? log.atDebug() : log.atWarn())
                             .addKeyValue("error", e.getMessage())
                             .log(failure);
-                    long millis = Math.min(250L << Math.min(failures, 10), 30_000);
-                    delay = Duration.ofMillis(
-                            millis + ThreadLocalRandom.current().nextLong(millis / 2));
+                    delay = ROUND_BACKOFF.jittered(failures, ThreadLocalRandom.current());
                 }
                 Thread.sleep(delay);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Blocks until a reply completes. */
-    static <T> T await(Reply<T> reply) throws IOException, InterruptedException {
-        CompletableFuture<Outcome<T>> outcome = new CompletableFuture<>();
-        reply.whenDone(outcome::complete);
-        try {
-            return switch (outcome.get()) {
-                case Outcome.Success<T>(T value) -> value;
-                case Outcome.Failure<T>(Throwable cause) -> throw new IOException(cause.getMessage(), cause);
-            };
-        } catch (ExecutionException e) {
-            throw new IOException(e.getMessage(), e);
-        } finally {
-            if (!outcome.isDone()) {
-                reply.cancel();
-            }
         }
     }
 }

@@ -1,6 +1,9 @@
 package dev.praetor.agent.join;
 
 import dev.praetor.agent.config.NodeConfig;
+import dev.praetor.base.time.Backoff;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.QueryPacing;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
@@ -10,6 +13,7 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.JoinMethods;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,12 +22,12 @@ final class TokenReplacement implements Routine {
 
     private static final Logger log = LoggerFactory.getLogger("agent.enrollment");
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration UNREACHABLE_INTERVAL = Duration.ofSeconds(3);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(3));
 
     private final EnrolledAgent agent;
     private final CredentialFiles files;
+    private final QueryPacing pacing = new QueryPacing(BACKOFF);
     private String secret;
-    private long index;
     private boolean lost;
 
     private TokenReplacement(EnrolledAgent agent, CredentialFiles files, String secret) {
@@ -48,13 +52,12 @@ final class TokenReplacement implements Routine {
     public Duration runOnce() throws IOException, InterruptedException {
         if (!secret.isEmpty() && !lost) {
             try {
-                watch();
-                return MIN_INTERVAL;
+                return watch();
             } catch (IOException e) {
-                index = 0;
+                Duration delay = pacing.failed(ThreadLocalRandom.current());
                 if (!ErrorCode.of(e).isAclNotFound()) {
                     // Other components report unreachable servers.
-                    return UNREACHABLE_INTERVAL;
+                    return delay;
                 }
             }
         }
@@ -65,18 +68,22 @@ final class TokenReplacement implements Routine {
     }
 
     /** A blocking query fails as soon as its token is gone. This one rarely wakes up for any other reason. */
-    private void watch() throws IOException, InterruptedException {
+    private Duration watch() throws IOException, InterruptedException {
         NodeConfig node = agent.config().get().node();
         QueryOptions options = new QueryOptionsBuilder()
                 .token(secret)
-                .minQueryIndex(index)
+                .minQueryIndex(pacing.index())
                 .allowStale(true)
                 .build();
         NodeSpecificRequest request = new NodeSpecificRequest(node.datacenter(), node.name(), "", false, options);
-        index = Routine.await(agent.router().call(HealthMethods.NODE_CHECKS, request, Caller.SELF))
+        long started = Clock.SYSTEM.nanoTime();
+        long index = agent.router()
+                .call(HealthMethods.NODE_CHECKS, request, Caller.SELF)
+                .await()
                 .value()
                 .meta()
                 .index();
+        return pacing.responded(index, Duration.ofNanos(Clock.SYSTEM.nanoTime() - started), MIN_INTERVAL);
     }
 
     private void replace() throws IOException, InterruptedException {

@@ -1,9 +1,14 @@
 package dev.praetor.agent.join;
 
+import dev.praetor.base.time.Backoff;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.QueryPacing;
 import dev.praetor.model.join.IndexedClusterTrust;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrustWatch {
 
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
+
     @FunctionalInterface
     interface Reader {
         IndexedClusterTrust read(QueryOptions options) throws IOException, InterruptedException;
@@ -23,11 +31,12 @@ final class TrustWatch {
 
     private final Reader reader;
     private final boolean server;
+    private final QueryPacing pacing = new QueryPacing(BACKOFF);
     private @Nullable IndexedClusterTrust known;
     /** The index that the agent's own server last reported. It may lag behind {@link #known}. */
     private long seen;
 
-    private boolean failed;
+    private Duration delay = MIN_INTERVAL;
 
     TrustWatch(Reader reader, boolean server) {
         this.reader = reader;
@@ -36,9 +45,23 @@ final class TrustWatch {
 
     /** Blocks until the trust changes or the query times out. Does not block after a failure or {@link #forget}. */
     IndexedClusterTrust next() throws IOException, InterruptedException {
-        // After a failure, the cluster may have been recovered to a lower index.
-        long index = known == null || failed ? 0 : seen;
-        failed = true;
+        long started = Clock.SYSTEM.nanoTime();
+        try {
+            IndexedClusterTrust trust = read(pacing.index());
+            delay = pacing.responded(seen, Duration.ofNanos(Clock.SYSTEM.nanoTime() - started), MIN_INTERVAL);
+            return trust;
+        } catch (IOException | RuntimeException e) {
+            delay = pacing.failed(ThreadLocalRandom.current());
+            throw e;
+        }
+    }
+
+    /** Returns how long to wait after {@link #next} has returned or failed. */
+    Duration delay() {
+        return delay;
+    }
+
+    private IndexedClusterTrust read(long index) throws IOException, InterruptedException {
         if (known == null || server) {
             known = readConsistent(index);
             seen = known.meta().index();
@@ -49,13 +72,13 @@ final class TrustWatch {
             }
             seen = latest;
         }
-        failed = false;
         return known;
     }
 
     /** Makes the next call read from the leader at once. */
     void forget() {
         known = null;
+        pacing.reset();
     }
 
     private IndexedClusterTrust readConsistent(long index) throws IOException, InterruptedException {

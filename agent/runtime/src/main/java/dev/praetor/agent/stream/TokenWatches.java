@@ -3,6 +3,7 @@ package dev.praetor.agent.stream;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.QueryPacing;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenResponse;
@@ -92,13 +93,13 @@ final class TokenWatches {
             synchronized (this) {
                 running = reply;
             }
-            reply.whenDone(this::handle);
+            reply.whenDone(outcome -> handle(index, outcome));
             if (isCancelled()) {
                 reply.cancel();
             }
         }
 
-        private void handle(Outcome<RpcResponse<ACLTokenResponse>> outcome) {
+        private void handle(long index, Outcome<RpcResponse<ACLTokenResponse>> outcome) {
             switch (outcome) {
                 case Outcome.Success<RpcResponse<ACLTokenResponse>>(RpcResponse<ACLTokenResponse> response) -> {
                     ACLTokenResponse found = response.value();
@@ -106,7 +107,9 @@ final class TokenWatches {
                         end(true);
                     } else {
                         timers.schedule(
-                                PAUSE, () -> query(Math.max(1, found.meta().index())));
+                                PAUSE,
+                                () -> query(QueryPacing.nextIndex(
+                                        index, found.meta().index())));
                     }
                 }
                 case Outcome.Failure<RpcResponse<ACLTokenResponse>>(Throwable cause) ->

@@ -6,8 +6,6 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.function.Supplier;
 
 /** Queries this agent in process, bypassing its HTTP port. Thread-safe. */
@@ -37,17 +35,11 @@ final class LocalSource implements WatchSource {
         }
         String token = plan.token().isEmpty() ? defaultToken.get() : plan.token();
         Reply<Response> reply = calls.get(request.path(), parameters, token);
-        BlockingQueue<Outcome<Response>> responses = new ArrayBlockingQueue<>(1);
-        reply.whenDone(responses::add);
-        try {
-            return switch (responses.take()) {
-                case Outcome.Success<Response> success -> response(success.value());
-                case Outcome.Failure<Response> failure -> throw new IllegalStateException(failure.cause());
-            };
-        } catch (InterruptedException stopped) {
-            reply.cancel();
-            throw stopped;
-        }
+
+        return switch (reply.awaitOutcome()) {
+            case Outcome.Success<Response> success -> response(success.value());
+            case Outcome.Failure<Response> failure -> throw new IllegalStateException(failure.cause());
+        };
     }
 
     private static WatchResponse response(Response response) {

@@ -9,7 +9,9 @@ import dev.praetor.model.request.QueryOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TrustWatchTest {
@@ -58,6 +60,24 @@ class TrustWatchTest {
         client.next();
         onFollower = 2;
         assertThat(client.next().meta().index()).isEqualTo(5);
+    }
+
+    @Test
+    void retriesWithGrowingJitteredDelays() throws Exception {
+        down = true;
+        for (long seconds : List.of(1L, 2L, 4L, 8L, 10L, 10L)) {
+            assertThatIOException().isThrownBy(client::next);
+            assertThat(client.delay().toMillis()).isBetween(seconds * 1000, seconds * 1500);
+        }
+        Set<Duration> delays = new HashSet<>();
+        for (int i = 0; i < 10; i++) {
+            assertThatIOException().isThrownBy(client::next);
+            delays.add(client.delay());
+        }
+        assertThat(delays).hasSizeGreaterThan(1);
+        down = false;
+        client.next();
+        assertThat(client.delay()).hasMillis(200);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.praetor.grpc.peering;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.model.peering.Peering;
@@ -21,10 +22,7 @@ final class PeerDialer {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.peering");
     private static final Duration NEXT_ADDRESS_DELAY = Duration.ofMillis(20);
-    private static final Duration FIRST_BACKOFF = Duration.ofMillis(125);
-
-    /** The backoff doubles this often, to two seconds. */
-    private static final int MAX_DOUBLINGS = 4;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(125), Duration.ofSeconds(2));
 
     private final LeaderTerm leader;
     private final PeerConnector connector;
@@ -140,6 +138,6 @@ final class PeerDialer {
                     .addKeyValue("error", activity.error)
                     .log("failed to open the peering stream; retrying");
         }
-        leader.after(FIRST_BACKOFF.multipliedBy(1L << Math.min(rounds - 1, MAX_DOUBLINGS)), this::dial);
+        leader.after(BACKOFF.exact(rounds), this::dial);
     }
 }

@@ -4,6 +4,7 @@ import dev.praetor.base.http.Url;
 import dev.praetor.base.http.WebClient;
 import dev.praetor.base.http.WebRequest;
 import dev.praetor.base.http.WebResponse;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AwsApi {
 
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1));
 
     /** No retry starts after this, whatever the Config allows, because a client is waiting. */
     private static final Duration RETRY_DEADLINE = Duration.ofSeconds(20);
@@ -118,7 +119,6 @@ final class AwsApi {
 
     private WebResponse sendWithRetries(WebRequest request) throws MethodException {
         long start = clock.nanoTime();
-        Duration backoff = INITIAL_BACKOFF;
         for (long attempt = 1; ; attempt++) {
             String failure = "";
             try {
@@ -129,13 +129,13 @@ final class AwsApi {
             } catch (IOException failed) {
                 failure = ": " + failed.getMessage();
             }
+            Duration backoff = BACKOFF.exact(attempt);
             long next = clock.nanoTime() - start + backoff.toNanos();
             if (attempt > settings.retries() || next > RETRY_DEADLINE.toNanos()) {
                 throw new MethodException("error making request: POST " + request.url() + " giving up after " + attempt
                         + " attempt(s)" + failure);
             }
             sleep(backoff);
-            backoff = backoff.multipliedBy(2);
         }
     }
 

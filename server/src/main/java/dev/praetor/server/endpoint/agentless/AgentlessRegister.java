@@ -98,8 +98,7 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
         Runnable release = tracker.admit(
                 ids, command.replaceChecks() ? countOthers(command.serviceId(), Set.copyOf(ids), state) : 0);
         PendingReply<Submission.Applied> reply = new PendingReply<>();
-        Reply.done()
-                .then(_ -> proposals.proposeToCatalog(
+        Reply.defer(() -> proposals.proposeToCatalog(
                         GatedFields.command(AgentlessCommands.REGISTER, command),
                         permissions,
                         latest -> authorize(permissions, command, latest)))

@@ -3,24 +3,19 @@ package dev.praetor.server.endpoint.history;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
+import dev.praetor.model.history.JournalCopy;
 import dev.praetor.model.history.JournalCopyRequest;
-import dev.praetor.protocol.Method;
+import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.journal.JournalPeers;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.PeerCalls;
 import java.time.Duration;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reaches the other members of the Raft configuration on their server ports.
- *
- * @param links null for a standalone server
  */
-record RaftJournalPeers(
-        String self, Consensus consensus, @Nullable ServerLinks links) implements JournalPeers {
+record RaftJournalPeers(String self, Consensus consensus, PeerCalls calls) implements JournalPeers {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -33,13 +28,17 @@ record RaftJournalPeers(
     }
 
     @Override
-    public <R> Reply<R> call(String id, Method<JournalCopyRequest, R> method, JournalCopyRequest request) {
-        ServerAddress address =
-                links == null || !ids().contains(id) ? null : links.servers().server(id);
-        if (links == null || address == null) {
-            return Reply.failed(new RpcException("no Raft peer with this ID is reachable"));
-        }
-        return new PeerClient(links.calls()).call(address, method, request, TIMEOUT);
+    public Reply<JournalCopy> copy(String id, JournalCopyRequest request) {
+        return ids().contains(id)
+                ? calls.call(id, HistoryMethods.COPY, request, TIMEOUT)
+                : Reply.failed(new RpcException("no Raft peer with this ID is reachable"));
+    }
+
+    @Override
+    public Reply<Boolean> confirm(JournalCopyRequest request) {
+        return ids().contains(request.sender())
+                ? calls.confirm(HistoryMethods.CONFIRM_COPY, request, TIMEOUT)
+                : Reply.of(false);
     }
 
     /** Right after a snapshot is installed, Raft may not know any members yet. */

@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.error.ErrorCode;
@@ -200,7 +201,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         Duration timeout = held ? timings.interval().plus(timings.patience()) : timings.patience();
         long deadline = transport.clock().nanoTime() + timeout.toNanos();
         Reply<HeartbeatResponse> reply =
-                Reply.done().then(_ -> client.call(server, HeartbeatMethods.HEARTBEAT, request, timeout));
+                Reply.defer(() -> client.call(server, HeartbeatMethods.HEARTBEAT, request, timeout));
         cancel = reply::cancel;
         reply.whenDone(outcome -> ifCurrent(number, () -> {
             switch (outcome) {
@@ -331,7 +332,8 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         rejected = false;
         reason = "";
         Tasks.run("heartbeat_listener", () -> listener.failed(error));
-        return jitter(MIN_BACKOFF.multipliedBy(1L << Math.min(rounds++, 10))).plus(MIN_BACKOFF);
+        return jitter(new Backoff(MIN_BACKOFF, timings.interval()).exact(++rounds))
+                .plus(MIN_BACKOFF);
     }
 
     private Duration jitter(Duration limit) {

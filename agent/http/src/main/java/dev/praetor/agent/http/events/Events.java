@@ -7,6 +7,7 @@ import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.StatusMapping;
 import dev.praetor.agent.http.Streaming;
 import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryMeta;
@@ -40,6 +41,8 @@ final class Events {
             new Response.Header("Cache-Control", "no-cache"),
             // Keeps nginx from buffering the events.
             new Response.Header("X-Accel-Buffering", "no"));
+
+    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
     private Events() {}
 
@@ -97,8 +100,7 @@ final class Events {
 
     /** Returns the delay before a retry: from about 100 ms to at most 2 s, with jitter. */
     static Duration backoff(int failures) {
-        long millis = Math.min(100L << Math.min(failures - 1, 5), 2000);
-        return Duration.ofMillis(ThreadLocalRandom.current().nextLong(millis / 2, millis + 1));
+        return BACKOFF.jitteredBelow(failures, ThreadLocalRandom.current());
     }
 
     /**

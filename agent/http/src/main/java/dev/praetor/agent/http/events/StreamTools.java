@@ -17,6 +17,6 @@ record StreamTools(Router router, Timers timers, Executor executor) {
 
     /** Makes an RPC. An exception becomes a failed reply. */
     <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        return Reply.done().then(_ -> router.call(method, request, caller));
+        return Reply.defer(() -> router.call(method, request, caller));
     }
 }

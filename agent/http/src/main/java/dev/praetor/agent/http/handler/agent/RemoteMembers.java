@@ -130,6 +130,6 @@ public record RemoteMembers(Router router, Timers timers, Executor executor) {
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q request, Caller caller) {
-        return Reply.done().then(_ -> router.call(method, request, caller)).map(RpcResponse::value);
+        return Reply.defer(() -> router.call(method, request, caller)).map(RpcResponse::value);
     }
 }

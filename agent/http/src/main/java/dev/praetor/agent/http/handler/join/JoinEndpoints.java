@@ -128,7 +128,7 @@ public final class JoinEndpoints {
                     429, "The limit of " + MAX_CONCURRENT_JOINS + " concurrent join requests is reached; try again");
         }
         PendingReply<JoinResponse> reply = new PendingReply<>();
-        Reply.done().then(_ -> call(JoinMethods.ENROLL, body, request)).whenDone(outcome -> {
+        Reply.defer(() -> call(JoinMethods.ENROLL, body, request)).whenDone(outcome -> {
             joins.release();
             reply.complete(outcome);
         });

@@ -1,0 +1,44 @@
+package dev.praetor.base.time;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.build.Seed;
+import java.time.Duration;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QueryPacingTest {
+
+    private static final Duration SHORT = Duration.ofMillis(50);
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    private final QueryPacing pacing = new QueryPacing(new Backoff(Duration.ofSeconds(1), LONG));
+    private final Random random = new Random(Seed.VALUE);
+
+    @ParameterizedTest
+    @CsvSource({"0,5,5", "5,8,8", "5,5,5", "5,3,0", "5,0,0", "0,0,1", "1,0,1", "5,-1,-1"})
+    void choosesTheNextIndex(long sent, long returned, long next) {
+        assertThat(QueryPacing.nextIndex(sent, returned)).isEqualTo(next);
+    }
+
+    @Test
+    void pausesOnlyIfAQueryReturnsEarlyWithTheSameIndex() {
+        assertThat(pacing.responded(5, SHORT, SHORT)).isEqualTo(SHORT);
+        assertThat(pacing.responded(5, SHORT, SHORT)).hasSeconds(1);
+        assertThat(pacing.responded(5, SHORT, LONG)).isEqualTo(LONG);
+        assertThat(pacing.responded(5, LONG, SHORT)).isEqualTo(SHORT);
+    }
+
+    @Test
+    void backsOffUntilTheNextResponse() {
+        pacing.responded(5, SHORT, SHORT);
+        assertThat(pacing.failedKeepingIndex(random)).hasSeconds(1);
+        assertThat(pacing.index()).isEqualTo(5);
+        assertThat(pacing.failed(random)).hasSeconds(2);
+        assertThat(pacing.index()).isZero();
+        pacing.responded(5, SHORT, SHORT);
+        assertThat(pacing.failed(random)).hasSeconds(1);
+    }
+}
