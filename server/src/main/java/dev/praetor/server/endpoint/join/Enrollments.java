@@ -84,7 +84,7 @@ record Enrollments(ServerContext context) {
     /** The certificate contains an index at which the node is enrolled, which is known only after the commit. */
     private String signFirst(EnrolledNode node, SigningRequest csr) {
         StateSnapshot state = context.proposals().state();
-        return sign(state, node.withModifyIndex(state.index()), csr);
+        return sign(state, node.withModifyIndex(state.table(JoinTables.NODES).lastChange()), csr);
     }
 
     private void validate(JoinRequest request, boolean server) {
