@@ -6,6 +6,7 @@ import dev.praetor.model.recovery.LostServer;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryPlan;
 import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.recovery.Survivor;
 import dev.praetor.protocol.RpcException;
 import java.util.Comparator;
@@ -47,16 +48,23 @@ final class RecoveryPlanner {
                 .filter(status -> status.raft().cluster().equals(cluster))
                 .sorted(NEWEST_FIRST)
                 .toList();
-        if (survivors.isEmpty() || survivors.getFirst().raft().voters().isEmpty()) {
+        List<ServerStatus> intact =
+                survivors.stream().filter(status -> !isDamaged(status)).toList();
+        if (intact.isEmpty() || intact.getFirst().raft().voters().isEmpty()) {
             throw conflict("this server has no Raft data; send the request to a server that has");
         }
-        RaftPosition newest = survivors.getFirst().raft();
+        RaftPosition newest = intact.getFirst().raft();
         Set<String> responding = survey.responding(cluster);
-        requireLostQuorum(newest, responding, names);
+        // A damaged server cannot elect a leader, although it can support one that it already follows.
+        Set<String> voting = new TreeSet<>(responding);
+        survey.statuses().stream()
+                .filter(status -> isDamaged(status) && status.raft().leader().isEmpty())
+                .forEach(status -> voting.remove(status.id()));
+        requireLostQuorum(newest, voting, names);
         // The newest configuration may be uncommitted, so an older one may still elect a leader.
-        survivors.stream()
+        intact.stream()
                 .filter(RecoveryPlanner::isVoter)
-                .forEach(status -> requireLostQuorum(status.raft(), supporters(status, survivors, responding), names));
+                .forEach(status -> requireLostQuorum(status.raft(), supporters(status, intact, voting), names));
         for (String id : newest.peers()) {
             if (survey.outdated().contains(id)) {
                 throw conflict("server " + names.apply(id)
@@ -67,7 +75,7 @@ final class RecoveryPlanner {
                         + survey.errors().get(id));
             }
         }
-        ServerStatus leader = survivors.stream()
+        ServerStatus leader = intact.stream()
                 .filter(status -> !status.readReplica() && newest.peers().contains(status.id()))
                 .findFirst()
                 .orElseThrow(() ->
@@ -110,6 +118,11 @@ final class RecoveryPlanner {
                     .forEach(other -> ids.remove(other.id()));
         }
         return ids;
+    }
+
+    private static boolean isDamaged(ServerStatus status) {
+        StorageReport storage = status.storage();
+        return storage != null && (storage.waiting() || storage.catchingUp());
     }
 
     private static boolean isVoter(ServerStatus status) {

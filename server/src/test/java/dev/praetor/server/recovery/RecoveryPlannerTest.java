@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.LostServer;
 import dev.praetor.model.recovery.RecoveryPlan;
+import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.recovery.Survivor;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,15 @@ class RecoveryPlannerTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aDamagedServerSurvivesButNeitherVotesNorLeads() {
+        survey.add("a", position(2, 9, "abc", "", ""), new StorageReport(false, 0, false, true, "", List.of(), ""))
+                .add("b", position(1, 5, "abc", "", ""));
+
+        assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("b", "a");
+        assertThat(plan().lost()).extracting(LostServer::id).containsExactly("c");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.praetor.server.recovery;
 
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.model.recovery.StorageReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,12 @@ final class Surveys {
 
     /** Adds a response. The server {@code r} is a read replica. */
     Surveys add(String id, RaftPosition position) {
+        return add(id, position, null);
+    }
+
+    Surveys add(String id, RaftPosition position, StorageReport storage) {
         reports.add(new StatusSurvey.Report(
-                new ServerStatus(id, id, id.equals("r"), position, "1.0", 0, 50, 100, 0, 0, null, 0, null), 0, 0));
+                new ServerStatus(id, id, id.equals("r"), position, "1.0", 0, 50, 100, 0, 0, null, 0, storage), 0, 0));
         return this;
     }
 
