@@ -93,6 +93,9 @@ public interface Consensus extends AutoCloseable {
      */
     default void repair(String reason) {}
 
+    /** Like {@link #repair}, but the server exits and keeps its data. */
+    default void halt(String reason) {}
+
     /** Returns the voters and non-voters of the latest configuration in the log. */
     List<Member> members();
 

@@ -84,6 +84,11 @@ public abstract class ForwardingConsensus implements Consensus {
     }
 
     @Override
+    public void halt(String reason) {
+        raft.halt(reason);
+    }
+
+    @Override
     public List<Member> members() {
         return raft.members();
     }

@@ -281,6 +281,11 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
+    public void halt(String reason) {
+        repair.halt(reason);
+    }
+
+    @Override
     public boolean bootstrap(List<Member> voters) {
         return !closed
                 && isNew()

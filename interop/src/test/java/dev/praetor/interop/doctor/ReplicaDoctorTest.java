@@ -69,13 +69,14 @@ final class ReplicaDoctorTest {
         awaitValue(s3, WRONG);
 
         launch(s2);
-        // Otherwise s3 could find its majority in a comparison that the leader reports as disputed.
-        for (Node node : nodes) {
-            eventually(() -> assertThat(node.doctor().report())
-                    .anyMatch(finding ->
-                            finding.id().equals("quorum") && finding.level().equals("ok")));
-        }
-        eventually(() -> assertVerify(doctor, 2, "s3 differs from the majority in kvs\n"));
+        Path usedUp = Files.writeString(s3.file("data/replica-repairs"), "1\n2\n");
+        findDifferenceFromMajority(doctor);
+        assertThat(processes.get(s3).awaitExit()).isEqualTo(3);
+        assertThat(processes.get(s3).log().lines()).last().asString().contains("kvs", "delete " + usedUp);
+
+        Files.delete(usedUp);
+        launch(s3);
+        findDifferenceFromMajority(doctor);
         Fix differs = doctor.finds(Problem.REPLICA_DIFFERS, "repair of s3");
         assertThat(differs.message()).contains("s3 differed from the majority in kvs");
         assertThat(doctor.prepare("operator", "raft", "verify", "-format=json")).contains("\"Status\": \"equal\"");
@@ -86,6 +87,16 @@ final class ReplicaDoctorTest {
         }
         eventually(() ->
                 assertThat(metrics(s1)).contains("consul_praetor_replica_differs{server=\"s3\",table=\"kvs\"} 1"));
+    }
+
+    private void findDifferenceFromMajority(Doctor doctor) {
+        // Otherwise s3 could find its majority in a comparison that the leader reports as disputed.
+        for (Node node : nodes) {
+            eventually(() -> assertThat(node.doctor().report())
+                    .anyMatch(finding ->
+                            finding.id().equals("quorum") && finding.level().equals("ok")));
+        }
+        eventually(() -> assertVerify(doctor, 2, "s3 differs from the majority in kvs\n"));
     }
 
     private Node server(String name) throws IOException {

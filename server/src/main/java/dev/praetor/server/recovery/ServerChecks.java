@@ -16,12 +16,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The checks of {@code doctor} that concern the servers. Pure.
@@ -45,7 +47,9 @@ record ServerChecks(
                 .map(status -> new DiskUsage(status.node(), status.diskFree(), status.diskTotal()))
                 .toList();
         return Stream.concat(
-                        Stream.of(leader(), quorum(), versions(), clock(), DiskUsage.check(disks)), backup().stream())
+                        Stream.of(leader(), quorum(), versions(), clock(), DiskUsage.check(disks))
+                                .filter(Objects::nonNull),
+                        backup().stream())
                 .toList();
     }
 
@@ -108,7 +112,7 @@ record ServerChecks(
                 .toList();
     }
 
-    private Observation quorum() {
+    private @Nullable Observation quorum() {
         List<String> silent = silentVoters();
         String state = describeVoters();
         int tolerance = tolerance();
@@ -121,8 +125,8 @@ record ServerChecks(
             return Observation.ok("quorum", state + "; " + tolerance + " more can fail");
         }
         if (silent.isEmpty() && !unusable.isEmpty()) {
-            // The disk check has the fix.
-            return Observation.ok("quorum", state + "; see the disk check");
+            // The disk check reports this, with the fix.
+            return null;
         }
         return silent.isEmpty()
                 ? Problem.TOO_FEW_SERVERS.observed(state + "; the cluster tolerates no failure")

@@ -44,6 +44,9 @@ final class Participant {
         if (!consensus.storage().isIntact()) {
             return HashResponse.failed(id, "it is being repaired");
         }
+        if (consensus.disk().isStalled()) {
+            return HashResponse.failed(id, "its disk has stalled");
+        }
         String version = Build.current().label();
         boolean ready =
                 !repair.isPending() && (consensus.leadership().leaderId().equals(id) || consensus.hasCaughtUp());
@@ -74,6 +77,9 @@ final class Participant {
                 .addKeyValue("index", job.index())
                 .addKeyValue("status", verdict.status())
                 .log("compared the replicas");
+        if (!job.error().isEmpty()) {
+            LOG.warn("this server's state was not compared with the others', because {}", job.error());
+        }
         for (ReplicaResult result : verdict.results()) {
             if (!result.tables().isEmpty()) {
                 LOG.atError()

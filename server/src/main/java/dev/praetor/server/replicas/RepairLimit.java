@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts this server's repairs, so that a difference that keeps returning cannot restart it forever. A repair restarts
+ * Counts this server's repairs, so that a difference that keeps returning cannot cause repairs forever. A repair restarts
  * the server, so the count is in a file, with one line for each repair's time. Thread-safe. Methods block.
  */
 final class RepairLimit {

@@ -130,7 +130,7 @@ final class SelfRepair {
             limit.acquire(context.clock().wallMillis());
             consensus.repair(reason);
         } catch (IOException cause) {
-            giveUp(String.valueOf(cause.getMessage()));
+            consensus.halt("stopping this server, because " + reason + "; cannot repair it: " + cause.getMessage());
         }
     }
 

@@ -1,7 +1,6 @@
 package com.alipay.sofa.jraft.core;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
-import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.SegmentList;
 import java.lang.invoke.MethodHandles;
@@ -15,14 +14,11 @@ import java.util.concurrent.locks.Lock;
  * @param limit in bytes
  */
 public record LogCache(NodeImpl node, long limit) {
-    private static final VarHandle MANAGER;
     private static final VarHandle LOCK;
     private static final VarHandle ENTRIES;
 
     static {
         try {
-            MANAGER = MethodHandles.privateLookupIn(NodeImpl.class, MethodHandles.lookup())
-                    .findVarHandle(NodeImpl.class, "logManager", LogManager.class);
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(LogManagerImpl.class, MethodHandles.lookup());
             LOCK = lookup.findVarHandle(LogManagerImpl.class, "writeLock", Lock.class);
             ENTRIES = lookup.findVarHandle(LogManagerImpl.class, "logsInMemory", SegmentList.class);
@@ -31,15 +27,10 @@ public record LogCache(NodeImpl node, long limit) {
         }
     }
 
-    /** Returns the term of an entry, in memory or on disk, or 0 if the log lacks it. */
-    public static long term(NodeImpl node, long index) {
-        return ((LogManager) MANAGER.get(node)).getTerm(index);
-    }
-
     /** Evicts the entries up to one that has just been synced, if the limit is exceeded. Call on the disk thread. */
     @SuppressWarnings({"unchecked", "ReferenceEquality"}) // the field holds entries; an equal one may be unwritten
     public void trim(LogEntry synced) {
-        LogManagerImpl manager = (LogManagerImpl) (LogManager) MANAGER.get(node);
+        LogManagerImpl manager = (LogManagerImpl) new UnlockedNode(node).log();
         SegmentList<LogEntry> entries = (SegmentList<LogEntry>) ENTRIES.get(manager);
         // A stale size only delays the eviction until the next append.
         if (entries.estimatedBytes() <= limit) {

@@ -43,6 +43,11 @@ public record UnlockedNode(NodeImpl node) {
         FSMCaller caller = (FSMCaller) CALLER.get(node);
         long applied = caller.getLastAppliedIndex();
         long committed = caller.getLastCommittedIndex();
-        return new Positions(((LogManager) LOG_MANAGER.get(node)).getLastLogIndex(), committed, applied);
+        return new Positions(log().getLastLogIndex(), committed, applied);
+    }
+
+    /** Returns the log, including the entries that are not on disk yet. */
+    public LogManager log() {
+        return (LogManager) LOG_MANAGER.get(node);
     }
 }

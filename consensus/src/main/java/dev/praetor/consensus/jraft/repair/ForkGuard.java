@@ -1,8 +1,8 @@
 package dev.praetor.consensus.jraft.repair;
 
-import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.core.UnlockedNode;
 import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -133,7 +133,8 @@ public final class ForkGuard implements RequestScreen, Forks {
     }
 
     private boolean contradicts(Position entry, Position committed) {
-        long ownTerm = entry.index() < committed.index() ? LogCache.term(node, entry.index()) : 0;
+        long ownTerm =
+                entry.index() < committed.index() ? new UnlockedNode(node).log().getTerm(entry.index()) : 0;
         return committed.conflictsWith(entry) || (ownTerm != 0 && ownTerm != entry.term());
     }
 

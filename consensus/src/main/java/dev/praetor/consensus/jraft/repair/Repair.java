@@ -218,18 +218,32 @@ public final class Repair implements RequestScreen {
      * @param electedSurvivor the leader after a recovery with {@code peers.json}; otherwise empty
      */
     public void request(String why, String electedSurvivor) {
-        if (phase == Phase.INTACT && !leaving.getAndSet(true)) {
-            reason = why;
+        if (phase == Phase.INTACT && leave(why)) {
             Thread.startVirtualThread(() -> restart(new RepairFile(why, "", electedSurvivor)));
+        }
+    }
+
+    /** Leaves Raft at once, and stops the server. */
+    public void halt(String why) {
+        if (leave(why)) {
+            fatal.fatal(why, null);
         }
     }
 
     /** Leaves the decision to the next start's audit, because a read error may not recur. */
     private void restartForAudit(String damage) {
-        if (!leaving.getAndSet(true)) {
-            reason = damage;
+        if (leave(damage)) {
             fatal.restart(damage);
         }
+    }
+
+    /** Returns false if the member has already left. */
+    private boolean leave(String why) {
+        boolean first = !leaving.getAndSet(true);
+        if (first) {
+            reason = why;
+        }
+        return first;
     }
 
     private synchronized void restart(RepairFile request) {

@@ -46,7 +46,7 @@ public final class ServerKeys {
             .nonPositive(NonPositive.ZERO)
             .inDev(Duration.ZERO)
             .doc("Interval between [comparisons of the servers' states](../replica-check.md)"
-                    + " while this server leads. 0 turns the automatic" + " ones off.");
+                    + " while this server leads. 0 turns the automatic ones off.");
     public static final Key<Integer> RAFT_MULTIPLIER = RELOADABLE
             .integer("performance.raft_multiplier", 5)
             .inDev(1)
