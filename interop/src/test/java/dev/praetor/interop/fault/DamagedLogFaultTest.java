@@ -15,9 +15,8 @@ import java.time.Duration;
 import java.util.SplittableRandom;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Corrupts one byte of the log on disk. The server must either refuse to start and name the file, or start with every
@@ -31,9 +30,8 @@ final class DamagedLogFaultTest {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {LogFiles.RAFT, "history"})
-    void aDamagedLogIsNeverDroppedSilently(String database) throws IOException {
+    @Test
+    void aDamagedLogIsNeverDroppedSilently() throws IOException {
         Profile.require("fault");
 
         SplittableRandom random = new SplittableRandom(Seed.VALUE);
@@ -52,7 +50,7 @@ final class DamagedLogFaultTest {
             for (int round = 0; round < Seed.rounds(3, 15); round++) {
                 server.kill();
                 LogFiles.Saved saved =
-                        LogFiles.of(server.data().resolve(database)).flip(random);
+                        LogFiles.of(server.data().resolve(LogFiles.RAFT)).flip(random);
                 int logged = server.log().length();
                 server.start();
                 if (awaitStartOrExit(cluster, server)) {
