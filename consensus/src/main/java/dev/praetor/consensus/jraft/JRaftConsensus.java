@@ -353,7 +353,7 @@ public final class JRaftConsensus implements Consensus {
         if (isDeposed() || (generation.isLeadingRecovery() && !recovery.skipLostIndexes())) {
             return Reply.of(new Submission.NotAccepted(Statuses.NOT_LEADER));
         }
-        if (disk.isStalled()) {
+        if (disk.rejectsWrites()) {
             return Reply.of(new Submission.NotAccepted("the leader's disk has stalled; run \"praetor doctor\""));
         }
         if (inFlight.incrementAndGet() > CAPACITY) {

@@ -25,6 +25,9 @@ public final class DiskWatch implements DiskHealth {
     /** The age at which a write of Raft's log, term or vote is stalled. */
     static final Duration SYNC_LIMIT = Duration.ofSeconds(4);
 
+    /** Until its handover, a stalled leader still commits through its followers. */
+    private static final Duration HANDOVER_TIME = Duration.ofSeconds(6);
+
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
     private static final Duration MAX_STEP = Duration.ofMillis(500);
 
@@ -75,6 +78,12 @@ public final class DiskWatch implements DiskHealth {
         try (Write _ = begin(operation, SYNC_LIMIT)) {
             return write.get();
         }
+    }
+
+    /** Returns whether the stall has outlasted a handover, so that new writes would only pile up. */
+    public boolean rejectsWrites() {
+        Write write = stalled;
+        return write != null && pending.compareTo(write.limit.plus(HANDOVER_TIME)) >= 0;
     }
 
     /** Call several times a second. */

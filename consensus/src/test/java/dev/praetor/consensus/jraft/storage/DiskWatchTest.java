@@ -43,6 +43,9 @@ class DiskWatchTest {
             disk.bypass(successor);
             assertThat(feed.latest()).isEqualTo(successor);
             disk.giveUp();
+            assertThat(disk.rejectsWrites()).isFalse();
+            tick(60, 100);
+            assertThat(disk.rejectsWrites()).isTrue();
         }
         tick(1, 100);
         disk.bypass(successor);
