@@ -27,7 +27,7 @@ public record HashResponse(
         @Nullable Map<String, String> hashes,
         String error,
         boolean concluded) {
-    /** Stands in for the response of a server that sent none. */
+    /** Returns a substitute response for a server that sent none. */
     public static HashResponse failed(String id, String error) {
         return new HashResponse(id, "", "", false, false, null, error, false);
     }

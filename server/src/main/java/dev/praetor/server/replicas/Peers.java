@@ -8,35 +8,31 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.replicas.HashRequest;
 import dev.praetor.model.replicas.HashResponse;
 import dev.praetor.protocol.ReplicaMethods;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.PeerCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Requests hashes from the servers of the Raft configuration, including this one. Thread-safe. */
 final class Peers {
     static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** How long a server may take to reach the checkpoint, or stay silent while it hashes. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     private final ServerContext context;
     private final Function<String, HashResponse> local;
-    private final @Nullable PeerClient client;
+    private final PeerCalls calls;
 
     /** @param local returns this server's response for a checkpoint ID */
     Peers(ServerContext context, Function<String, HashResponse> local) {
         this.context = context;
         this.local = local;
-        ServerLinks links = context.tools().links();
-        client = links == null ? null : new PeerClient(links.calls());
+        calls = new PeerCalls(context.consensus(), context.tools().links());
     }
 
     /** Sends one request to each server. Never fails. */
@@ -51,14 +47,6 @@ final class Peers {
             poll.send();
             return poll.result;
         });
-    }
-
-    private Reply<HashResponse> call(String id, String checkpoint) {
-        ServerLinks links = context.tools().links();
-        ServerAddress address = links == null ? null : links.servers().server(id);
-        return address == null || client == null
-                ? Reply.failed(new IllegalStateException("server address is unknown"))
-                : client.call(address, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT);
     }
 
     private Reply<List<Replica>> fromAll(Function<String, Reply<HashResponse>> request) {
@@ -78,7 +66,7 @@ final class Peers {
         if (id.equals(context.settings().nodeId())) {
             return Reply.of(local.apply(checkpoint));
         }
-        return call(id, checkpoint)
+        return calls.call(id, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT)
                 .map(response ->
                         response.id().equals(id) ? response : HashResponse.failed(id, "another server has its address"))
                 .otherwise(cause -> Reply.of(HashResponse.failed(
@@ -118,13 +106,13 @@ final class Peers {
         private boolean shouldRepeat(HashResponse response) {
             long now = context.clock().nanoTime();
             if (!response.reached()) {
-                return (hashing || response.error().isEmpty()) && now - progressNanos < PATIENCE.toNanos();
+                return (hashing || response.error().isEmpty()) && now - progressNanos < PROGRESS_TIMEOUT.toNanos();
             }
             hashing = true;
             progressNanos = now;
             return response.hashes() == null
                     && response.error().isEmpty()
-                    && now - startNanos < HashJob.TIMEOUT.plus(PATIENCE).toNanos();
+                    && now - startNanos < HashJob.TIMEOUT.plus(PROGRESS_TIMEOUT).toNanos();
         }
     }
 }

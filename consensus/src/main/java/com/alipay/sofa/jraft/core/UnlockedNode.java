@@ -35,7 +35,7 @@ public record UnlockedNode(NodeImpl node) {
         return entry == null ? new ConfigurationEntry() : entry;
     }
 
-    /** Returns {@code fallback} for every index while the node is not running */
+    /** Returns {@code fallback} for every index while the node is not running. */
     public Positions positions(long fallback) {
         if (!node.getNodeState().isActive()) {
             return new Positions(fallback, fallback, fallback);
