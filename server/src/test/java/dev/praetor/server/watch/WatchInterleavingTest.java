@@ -9,6 +9,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.consensus.DiskHealth;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.kv.DirEntryBuilder;
@@ -188,6 +189,11 @@ class WatchInterleavingTest {
         @Override
         public StateSnapshot snapshot() {
             return state;
+        }
+
+        @Override
+        public DiskHealth disk() {
+            return DiskHealth.IN_MEMORY;
         }
 
         @Override
