@@ -251,7 +251,6 @@ class RepairTest {
         await().until(() -> cluster.count("b", "data") == 20 && cluster.count("c", "data") == 20);
         await().until(() -> Commands.await(cluster.node("a").apply(Commands.set("own/late", "v"), Consensus.ANY_TERM))
                 instanceof Submission.NotAccepted);
-        cluster.node("a").repair("it is an old copy");
         cluster.restartOnRequest("a");
         cluster.awaitKeys("data", 20);
         cluster.awaitKeys("own", 0);

@@ -25,14 +25,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a member from following the leader of a fork, which JRaft would let overwrite committed entries. The guard
- * cannot tell which side is right, so it only rejects and reports. The package has the design note. Thread-safe.
+ * Keeps a member from following the leader of a fork, which JRaft would let overwrite committed entries. A conflict
+ * alone does not show which side is right, so the guard usually only rejects. The package has the design note. Thread-safe.
  */
 public final class ForkGuard implements RequestScreen, Forks {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
 
     /** How long a rejected leader counts as active. It sends several heartbeats in this time. */
     private static final Duration ACTIVE = Duration.ofSeconds(2);
+
+    /** The longest election timeout. A leader that lasts longer has a quorum. */
+    private static final Duration LASTING = Duration.ofSeconds(3);
 
     private final NodeImpl node;
     private final PeerId self;
@@ -46,7 +49,8 @@ public final class ForkGuard implements RequestScreen, Forks {
     private volatile Function<String, Reply<Void>> admission = _ -> Reply.done();
 
     /** @param proven whether its log conflicts with a committed entry, which holds for the rest of its term */
-    private record Rival(String id, LeaderRequest request, String reason, boolean proven, long seenNanos) {
+    private record Rival(
+            String id, LeaderRequest request, String reason, boolean proven, long sinceNanos, long seenNanos) {
         boolean isActive() {
             return System.nanoTime() - seenNanos < ACTIVE.toNanos();
         }
@@ -140,14 +144,24 @@ public final class ForkGuard implements RequestScreen, Forks {
 
     private String reject(String from, LeaderRequest request, String reason, boolean proven) {
         Rival previous = rival;
-        rival = new Rival(from, request, reason, proven, System.nanoTime());
-        if (previous == null || !previous.request().equals(request)) {
+        long now = System.nanoTime();
+        boolean repeated = previous != null && previous.request().equals(request);
+        long since = previous != null && repeated && previous.isActive() ? previous.sinceNanos() : now;
+        rival = new Rival(from, request, reason, proven, since, now);
+        if (!repeated) {
             LOG.atError()
                     .addKeyValue("leader", from)
                     .addKeyValue("term", request.term())
                     .addKeyValue("reason", reason)
                     .log("rejecting a leader with a conflicting Raft log; one of the two servers may run on an old copy"
                             + " of its data directory (see \"Old copies\" in recovery.md)");
+        }
+        // An old copy may not know the other servers' addresses, so it cannot wait for a comparison with them.
+        if (isOutvoted() && now - since > LASTING.toNanos()) {
+            repair.request(
+                    "this server is its own only voter, but the leader " + from + " has a quorum without it, as when a"
+                            + " data directory is restored from an old copy",
+                    "");
         }
         listener.run();
         return "the server has a conflicting Raft log";

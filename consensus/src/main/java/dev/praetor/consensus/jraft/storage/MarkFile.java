@@ -112,6 +112,11 @@ public final class MarkFile {
         for (LogEntry entry : entries) {
             if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
                 votersChanged |= setVoters(Mark.votersOf(entry), Position.of(entry));
+                // Until a change is complete, one of the old voters can still be elected.
+                if (entry.getOldPeers() != null && !entry.getOldPeers().isEmpty()) {
+                    votersSince = Position.of(entry);
+                    votersChanged = true;
+                }
             }
         }
         write(votersChanged);
