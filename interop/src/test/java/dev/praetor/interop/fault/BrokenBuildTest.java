@@ -10,6 +10,7 @@ import dev.praetor.interop.fault.cluster.ServerProcess;
 import dev.praetor.interop.fault.workload.CheckResult;
 import dev.praetor.interop.fault.workload.Workload;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +48,8 @@ final class BrokenBuildTest {
                 server.kill();
                 assertThat(disk.losePower()).isPositive();
                 disk.stopLyingAboutSyncs();
+                // With its mark, the server would notice the loss itself and not start.
+                Files.delete(server.data().resolve("consensus/mark"));
                 server.start();
                 cluster.awaitWritable(Duration.ofSeconds(60));
                 CheckResult checkResult = assertViolations(workload.evaluate());
