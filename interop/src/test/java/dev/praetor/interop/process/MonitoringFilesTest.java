@@ -34,6 +34,8 @@ final class MonitoringFilesTest {
         Set<String> dashboard =
                 names(String.valueOf(JsonTree.parse(Files.readAllBytes(files.resolve("dashboard.json")))));
         assertThat(alerts).contains("consul_server_isLeader");
+        // This one has a series only while a server differs. ReplicaDoctorTest finds it on a running server.
+        assertThat(alerts.remove("consul_praetor_replica_differs")).isTrue();
         assertThat(dashboard).contains("consul_raft_commitTime");
         List<String> flags = List.of(
                 "-server",

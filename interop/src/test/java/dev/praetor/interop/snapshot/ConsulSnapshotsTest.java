@@ -102,6 +102,10 @@ final class ConsulSnapshotsTest {
             fields.remove("TaggedAddresses", Map.of());
             fields.remove("ServiceTaggedAddresses", Map.of());
         }
+        if (fields.containsKey("MeshGateways")) {
+            // The leader republishes its gateways on a timer, so that may or may not have happened yet.
+            fields.keySet().removeAll(List.of("ModifyIndex", "PrimaryModifyIndex", "UpdatedAt"));
+        }
         return fields;
     }
 
