@@ -321,7 +321,12 @@ public final class Cluster implements Closeable {
         }
     }
 
-    /** Waits until every server is a voter under its current node ID. */
+    /**
+     * Waits until every server is a voter under its current node ID, and its promotion has been committed.
+     *
+     * <p>The configuration shows a voter as soon as its promotion starts. Until the promotion's two entries are
+     * committed, an election also needs a quorum of the previous voters. Each write commits at least one of them.
+     */
     public void awaitVoters(Duration limit) throws IOException {
         for (ServerProcess server : servers) {
             Pattern voter = Pattern.compile(server.nodeId() + "[^}]*\"Voter\": ?true");
@@ -337,6 +342,8 @@ public final class Cluster implements Closeable {
                                 voter.asPredicate());
             }
         }
+        awaitWritable(limit);
+        awaitWritable(limit);
     }
 
     /** Fails unless all running servers have the same state, and none has been repaired. */
