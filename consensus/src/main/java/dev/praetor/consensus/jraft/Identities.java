@@ -19,7 +19,8 @@ final class Identities {
     /**
      * Checks a member's identity against the configuration in its log, after the log has been read.
      *
-     * @throws ConsensusStartException if the member has data and peers but its cluster ID file is missing
+     * @throws ConsensusStartException if the only voter has non-voters but no cluster ID file. With other voters, the
+     *     storage audit has already reported that as damage, which they can repair.
      */
     static void verify(JRaftSettings settings, RaftFiles files, List<Member> members, FatalErrorHandler fatal) {
         String self = settings.self().id();
