@@ -204,7 +204,7 @@ public enum Production {
     private static double compareReplicas(Servers cluster, Duration time) throws IOException {
         long started = System.nanoTime();
         int checks = 0;
-        try (SimpleClient client = new SimpleClient(cluster.address(), Duration.ofMinutes(6))) {
+        try (SimpleClient client = new SimpleClient(cluster.address(), Duration.ofMinutes(11))) {
             do {
                 String report = client.mustCall(Requests.put("/v1/praetor/replicas", ""))
                         .body();

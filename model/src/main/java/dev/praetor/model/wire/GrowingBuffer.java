@@ -2,6 +2,7 @@ package dev.praetor.model.wire;
 
 import dev.praetor.base.memory.Headroom;
 import java.util.Arrays;
+import java.util.zip.Checksum;
 
 /**
  * An append-only byte buffer. Subclasses reserve room and then write directly to the array, at the cost of one bounds
@@ -73,6 +74,14 @@ abstract sealed class GrowingBuffer permits ValueWriter, JsonIndent {
     /** Returns a copy of the bytes written so far. */
     public final byte[] toByteArray() {
         return copy(length);
+    }
+
+    /** Adds the bytes written so far to the checksums, and empties the buffer. */
+    public final void drainTo(Checksum... checksums) {
+        for (Checksum checksum : checksums) {
+            checksum.update(buffer, 0, length);
+        }
+        length = 0;
     }
 
     /** Returns the written bytes and releases the buffer for reuse. This object must not be used afterwards. */

@@ -25,15 +25,15 @@ final class HashJob {
     static final Duration START_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long the state is kept once hashing has started. */
-    static final Duration TIMEOUT = Duration.ofMinutes(5);
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration PAUSE = Duration.ofMillis(10);
 
-    /** About a millisecond of work. */
-    private static final long MIN_STEP_BYTES = 128 << 10;
+    /** A fraction of a millisecond of work, which a request hardly notices. */
+    private static final long MIN_STEP_BYTES = 64 << 10;
 
     /** A state of a gigabyte or more takes larger steps, so that it finishes in time. */
-    private static final long MAX_STEPS = 8_000;
+    private static final long MAX_STEPS = 16_000;
 
     private final long index;
     private final String checkpoint;

@@ -65,7 +65,7 @@ class CheckpointsTest {
         assertAborted(checkpoints::discarded, "snapshot replaced");
         assertAborted(() -> checkpoints.replaced(machine.snapshot()), "snapshot replaced");
         assertAborted(this::checkpoint, "later comparison");
-        assertAborted(() -> timers.advance(HashJob.TIMEOUT), "more than 5 minutes");
+        assertAborted(() -> timers.advance(HashJob.TIMEOUT), "more than 10 minutes");
         assertAborted(() -> IntStream.range(0, ROWS).forEach(this::write), "too much data");
         assertAborted(checkpoints::close, "shutting down");
     }

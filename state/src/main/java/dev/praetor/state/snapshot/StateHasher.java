@@ -16,11 +16,18 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes a salted SHA-256 hash of each table's rows, in the encoding of {@link InternalSnapshot}. It works in steps,
+ * Computes a salted hash of each table's rows, in the encoding of {@link InternalSnapshot}. It works in steps,
  * and releases each table once it is hashed. Not thread-safe.
+ *
+ * <p>The rows go through two CRCs, and only their results through SHA-256, which is several times slower than encoding
+ * the rows on processors without SHA instructions. The check looks for accidents, so it needs no resistance to forgery.
+ * One CRC would not do, because it cannot tell apart two values of equal length that each end with that same CRC.
  *
  * <p>The hashes omit the index of the last command and of each table's last change. Those can depend on the release
  * that applied an entry, and the next write overwrites them. A restore in progress counts only once it is committed.
@@ -31,6 +38,8 @@ public final class StateHasher {
 
     private final String salt;
     private final MessageDigest digest;
+    private final Checksum[] checksums = {new CRC32C(), new CRC32()};
+    private final MsgpackWriter row = new MsgpackWriter();
     private final Deque<Scan<?>> remaining = new ArrayDeque<>();
     private final Map<String, String> hashes = new TreeMap<>();
 
@@ -76,10 +85,9 @@ public final class StateHasher {
     public @Nullable Map<String, String> step(long bytes) {
         long hashed = 0;
         while (!remaining.isEmpty() && hashed < bytes) {
-            MsgpackWriter row = new MsgpackWriter();
             if (remaining.getFirst().writeNext(row)) {
-                digest.update(row.toByteArray());
                 hashed += row.length();
+                row.drainTo(checksums);
             } else {
                 finish(remaining.removeFirst().table().name());
             }
@@ -89,6 +97,11 @@ public final class StateHasher {
 
     /** Includes the name, because equal hashes would show which tables are empty. */
     private void finish(String name) {
+        for (Checksum checksum : checksums) {
+            digest.update(
+                    ByteBuffer.allocate(Long.BYTES).putLong(checksum.getValue()).array());
+            checksum.reset();
+        }
         hashes.put(name, HexFormat.of().formatHex(digest.digest((name + salt).getBytes(StandardCharsets.UTF_8))));
     }
 }
