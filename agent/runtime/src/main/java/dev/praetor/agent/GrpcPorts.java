@@ -68,14 +68,17 @@ final class GrpcPorts {
         Supplier<Methods> methods =
                 () -> agent.core.created().publicMethods(new DnsQuery(dns, agent.tokens::ofGrpcDns), mesh);
         GrpcPorts ports = new GrpcPorts(agent, http, methods);
-        agent.lifecycle.onStart(Start.SERVE, ports::open);
+        agent.lifecycle.onStart(Start.SERVE, () -> ports.open(mesh));
         agent.lifecycle.onStop(Stop.SERVICES, ports::close);
     }
 
-    private void open() throws StartException {
+    private void open(AgentMesh mesh) throws StartException {
         NetworkConfig network = config.network();
         open(network.grpc(), network.ports().grpc(), "grpc", null);
-        open(network.grpcTls(), network.ports().grpcTls(), "grpc_tls", agent.tls::grpc);
+        open(network.grpcTls(), network.ports().grpcTls(), "grpc_tls", () -> {
+            mesh.onTlsConnection();
+            return agent.tls.grpc();
+        });
     }
 
     private void open(List<String> addresses, int port, String name, @Nullable Supplier<ServerTls> security)

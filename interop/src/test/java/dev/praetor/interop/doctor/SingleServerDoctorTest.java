@@ -18,6 +18,8 @@ import dev.praetor.model.doctor.Problem;
 import dev.praetor.state.settings.SettingsTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -236,6 +238,13 @@ final class SingleServerDoctorTest {
                 """.formatted(ports.get(0), server.port("grpc_tls"), ports.get(1)))
                     .start()
                     .doctor();
+            assertThat(doctor.report())
+                    .as("the built-in proxy is healthy without a stream too, but never dials the TLS port")
+                    .extracting(Finding::id)
+                    .doesNotContain("proxies");
+
+            // An Envoy that rejects the certificate hangs up during the handshake.
+            new Socket(InetAddress.getLoopbackAddress(), server.port("grpc_tls")).close();
             Fix proxy = doctor.finds(Problem.PROXY_DISCONNECTED, "-proxy-id web-proxy");
             // Without -bootstrap, the command would replace this process with Envoy.
             Path bootstrap = Files.writeString(

@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 /**
  * The {@code doctor} check for an Envoy that no longer trusts the agent's certificate, such as after the machine joined a
  * new cluster. It keeps serving its old configuration, so its health checks still pass. Pure.
+ *
+ * <p>The built-in proxy is also healthy without an xDS stream. But such an Envoy keeps dialing the TLS port, and the
+ * built-in proxy never does, so the check runs only after a connection to that port.
  */
 final class ProxyCheck {
 

@@ -73,6 +73,7 @@ public final class AgentMesh {
     private final Time time;
     private final Metrics metrics;
     private volatile @Nullable AdsServer ads;
+    private volatile boolean tlsPortDialed;
 
     /**
      * @param current supplies the configuration as of the last reload
@@ -128,6 +129,16 @@ public final class AgentMesh {
                 .toList();
         return ProxyStatuses.visible(
                 config.node().name(), started == null ? List.of() : started.connected(), proxies, granted);
+    }
+
+    /** Records a connection to {@code ports.grpc_tls}, whether or not its handshake succeeds. */
+    public void onTlsConnection() {
+        tlsPortDialed = true;
+    }
+
+    /** Returns whether any program other than a peer has connected to {@code ports.grpc_tls} since the agent started. */
+    public boolean wasTlsPortDialed() {
+        return tlsPortDialed;
     }
 
     public List<HealthCheck> localChecks() {
