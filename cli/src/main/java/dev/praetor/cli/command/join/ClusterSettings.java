@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /** The settings in {@code cluster.json}, and the existing settings that conflict with them. Pure. */
 final class ClusterSettings {
 
-    private static final int HTTPS_PORT = 8501;
+    static final int HTTPS_PORT = 8501;
 
     /** The {@code gossip_lan} block of an agent without gossip. */
     static final Map<String, Object> NO_GOSSIP = Map.of("enabled", false);

@@ -17,18 +17,23 @@ import java.util.TreeMap;
 record GrpcSettings(Map<String, Object> ports, Map<String, Object> addresses) {
 
     private static final long GRPC_PORT = 8502;
+    private static final long GRPC_TLS_PORT = 8503;
 
     /** @param plaintext whether to open the port for sidecars */
     static GrpcSettings missingFrom(RuntimeConfig config, boolean plaintext) {
         Settings settings = config.settings();
         NetworkConfig network = config.network();
         Map<String, Object> ports = new TreeMap<>();
-        if (plaintext && !settings.has(NetworkKeys.GRPC_PORT) && !usesGrpcPort(network.ports())) {
+        if (plaintext && !settings.has(NetworkKeys.GRPC_PORT) && !uses(network.ports(), GRPC_PORT)) {
             ports.put("grpc", GRPC_PORT);
             if (config.node().server() && !settings.has(NetworkKeys.GRPC_TLS_PORT)) {
                 // Earlier releases reject ports.grpc without it.
                 ports.put("grpc_tls", (long) network.ports().grpcTls());
             }
+        }
+        if ((plaintext || hasOnlyDefaultHttps(network.ports())) && lacksTlsPort(config)) {
+            // Nomad over HTTPS places sidecars only where this port is open. It listens on client_addr.
+            ports.put("grpc_tls", GRPC_TLS_PORT);
         }
         if (!config.node().server()
                 || network.grpcTls().isEmpty()
@@ -43,8 +48,20 @@ record GrpcSettings(Map<String, Object> ports, Map<String, Object> addresses) {
         return new GrpcSettings(ports, Map.of("grpc_tls", addresses));
     }
 
-    private static boolean usesGrpcPort(NetworkConfig.Ports ports) {
-        return ports.http() == GRPC_PORT || ports.https() == GRPC_PORT || ports.grpcTls() == GRPC_PORT;
+    /** A server has the port by default. An operator who has moved or closed the plaintext port decides on both. */
+    private static boolean lacksTlsPort(RuntimeConfig config) {
+        return !config.node().server()
+                && !config.settings().has(NetworkKeys.GRPC_PORT)
+                && !config.settings().has(NetworkKeys.GRPC_TLS_PORT)
+                && !uses(config.network().ports(), GRPC_TLS_PORT);
+    }
+
+    private static boolean hasOnlyDefaultHttps(NetworkConfig.Ports ports) {
+        return ports.http() < 0 && ports.https() == ClusterSettings.HTTPS_PORT;
+    }
+
+    private static boolean uses(NetworkConfig.Ports ports, long port) {
+        return ports.http() == port || ports.https() == port || ports.grpcTls() == port;
     }
 
     /** An agent whose HTTP listener was moved or closed may share its machine with others, or forbid plaintext. */

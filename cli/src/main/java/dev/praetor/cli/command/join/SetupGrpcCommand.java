@@ -64,9 +64,9 @@ public final class SetupGrpcCommand implements Command {
         return Help.of("""
             Usage: praetor setup grpc [options]
 
-              Opens this machine's gRPC ports at the agent's next start: 8502 on the client
-              address for sidecars and gateways and, on a server, 8503 with TLS on the bind
-              address for peers. Existing settings are kept.\
+              Opens this machine's gRPC ports at the agent's next start: 8502, and 8503 with
+              TLS, on the client address for sidecars and gateways. A server also opens 8503
+              on the bind address for peers. Existing settings are kept.\
             """, new FlagSet(), flags);
     }
 }

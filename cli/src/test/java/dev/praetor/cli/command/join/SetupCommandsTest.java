@@ -159,6 +159,48 @@ class SetupCommandsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        log_level = "warn"                | 8503 | 127.0.0.1
+        client_addr = "127.0.1.1"         | 8503 | 127.0.1.1
+        gossip_lan { enabled = false }    | 8503 | 127.0.0.1
+        ports { http = -1 }               | 8503 | 127.0.0.1
+        ports { grpc_tls = 9503 }         | 9503 | 127.0.0.1
+        ports { grpc_tls = -1 }           | -1   | ''
+        ports { grpc = -1 }               | -1   | ''
+        ports { grpc = 9502 }             | -1   | ''
+        ports { http = 9500 }             | -1   | ''
+        ports { http = -1, https = 9501 } | -1   | ''
+        ports { https = 8503 }            | -1   | ''
+        """)
+    void joinOpensTheGrpcTlsPortOfAClientOnItsClientAddress(String setting, int port, String addresses)
+            throws Exception {
+        Files.writeString(directory.resolve("a.hcl"), "bind_addr = \"127.0.0.2\"\n" + setting);
+        ConfigDirectory target = new ConfigDirectory(directory, Map.of());
+        RuntimeConfig existing = target.load(ClusterSettings.defaults(false, target.defaultDataDirectory()));
+        String gossipKey = Base64.getEncoder().encodeToString(new byte[32]);
+        Files.write(
+                target.clusterFile(),
+                ConfigDirectory.format(ClusterSettings.render(existing, target, gossipKey, List.of("127.0.0.3"))));
+
+        assertThat(load().network().ports().grpcTls()).isEqualTo(port);
+        assertThat(String.join(" ", load().network().grpcTls())).isEqualTo(addresses);
+    }
+
+    @Test
+    void earlierClientOpensNoTlsPortUntilSetupGrpc() throws Exception {
+        Files.writeString(directory.resolve("cluster.json"), """
+            {"data_dir": "data", "advertise_addr": "127.0.0.2", "enrollment": {"directory": "cluster"}}
+            """);
+        assertThat(load().network().grpcTls()).isEmpty();
+        for (String expected : List.of("Restart the agent", "Nothing changed")) {
+            assertThat(Run.of("127.0.0.1:1", "setup", "grpc", "-config-dir=" + directory)
+                            .out())
+                    .contains(expected);
+            assertThat(load().network().grpcTls()).containsExactly("127.0.0.1");
+        }
+    }
+
     @Test
     void secondRunChangesNothing() throws IOException {
         assertThat(run("init").code()).isZero();
