@@ -17,15 +17,24 @@ import java.util.stream.Stream;
  * Runs a script from the test resources with loopback as its only interface and without this machine's credentials. Its
  * processes end with it.
  */
-final class IsolatedScript {
+public final class IsolatedScript {
 
     private static final List<String> UNSHARE = List.of("unshare", "-rnpf", "--mount-proc", "--kill-child");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private IsolatedScript() {}
 
-    /** Asserts that the script passes. Its arguments are the praetor executable and the given ones. */
+    /** Runs a script of the {@code cloud} directory. */
     static void assertPasses(String script, Path directory, String... arguments) {
+        assertPasses(Path.of("cloud", script), directory, arguments);
+    }
+
+    /**
+     * Asserts that the script passes. Its arguments are the praetor executable and the given ones.
+     *
+     * @param script relative to the test resources
+     */
+    public static void assertPasses(Path script, Path directory, String... arguments) {
         List.of("unshare", "ip", "bash", "curl").forEach(ExternalProgram::require);
         Prerequisites.assume(run(directory, List.of("true")).status() == 0, "needs a machine that allows containers");
         List<String> command = new ArrayList<>(
@@ -34,7 +43,7 @@ final class IsolatedScript {
         command.addAll(List.of(
                 "bash",
                 Executable.root()
-                        .resolve("interop/src/test/resources/cloud")
+                        .resolve("interop/src/test/resources")
                         .resolve(script)
                         .toString(),
                 Executable.path()));

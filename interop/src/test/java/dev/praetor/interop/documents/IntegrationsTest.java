@@ -1,0 +1,72 @@
+package dev.praetor.interop.documents;
+
+import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.agent.Prerequisites;
+import dev.praetor.interop.cloud.IsolatedScript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs real tools with the policies, settings and commands of {@code docs/integrations.md}, against a server from
+ * {@code init} and a client agent from {@code join}. Each tool's scenario is a script in the {@code integrations} resources.
+ */
+@Tag("slow")
+@Tag("soak")
+final class IntegrationsTest {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void nomadRegistersAServiceAndRendersATemplate() throws IOException {
+        run("nomad");
+    }
+
+    @Test
+    void traefikRoutesToHealthyInstances() throws IOException {
+        run("traefik");
+    }
+
+    @Test
+    void openTofuStoresAndLocksItsState() throws IOException {
+        run("opentofu");
+    }
+
+    @Test
+    void vaultKeepsASecretThroughAFailover() throws IOException {
+        run("vault");
+    }
+
+    private void run(String tool) throws IOException {
+        String variable = tool.toUpperCase(Locale.ROOT) + "_BINARY";
+        String binary = System.getenv().getOrDefault(variable, "");
+        Prerequisites.assume(!binary.isEmpty(), variable + " is not set");
+        ExternalProgram.require("python3");
+        extractPage();
+
+        IsolatedScript.assertPasses(Path.of("integrations", tool + ".sh"), directory, binary);
+    }
+
+    /** Writes the page's files, and its commands to {@code commands.txt}. Only the configuration directory differs. */
+    private void extractPage() throws IOException {
+        String page = Files.readString(Executable.root().resolve("docs/integrations.md"))
+                .replace("/etc/praetor/", directory.resolve("client") + "/");
+        List<String> commands = new ArrayList<>();
+        for (Block block : Block.of(page)) {
+            if (block.isRunnable()) {
+                block.commands().forEach(command -> commands.add(command.text()));
+            } else if (!block.file().isEmpty()) {
+                Files.write(directory.resolve(block.file()), block.lines());
+            }
+        }
+        Files.write(directory.resolve("commands.txt"), commands);
+    }
+}
