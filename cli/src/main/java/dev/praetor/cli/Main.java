@@ -1,5 +1,6 @@
 package dev.praetor.cli;
 
+import dev.praetor.base.process.JdkProcesses;
 import dev.praetor.base.socket.JdkNetworking;
 import dev.praetor.cli.terminal.EscapingStream;
 import dev.praetor.cli.terminal.Terminal;
@@ -39,6 +40,7 @@ public final class Main {
     public static void configureJdk() {
         SecurityProviders.skipUnused();
         JdkNetworking.configure();
+        JdkProcesses.configure();
     }
 
     private static PrintStream stream(FileDescriptor descriptor, int buffer, boolean isTty) {

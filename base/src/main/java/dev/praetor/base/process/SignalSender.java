@@ -52,11 +52,7 @@ final class SignalSender {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", script, signal));
         command.addAll(targets);
         try {
-            Process kill = new ProcessBuilder(command)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            Programs.startSilently(command).waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (IOException noShell) {
             return false;
         } catch (InterruptedException interrupted) {

@@ -1,4 +1,4 @@
-/** Runs users' programs: script checks, watch handlers and the child commands of the CLI. */
+/** Starts every child process: script checks, watch handlers, the child commands of the CLI and the system's tools. */
 @NullMarked
 package dev.praetor.base.process;
 

@@ -3,6 +3,8 @@ package dev.praetor.cli.training;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.base.file.DurableFile;
+import dev.praetor.base.process.ChildProcess;
+import dev.praetor.base.process.ProcessStreams;
 import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.CertificateContent;
 import dev.praetor.base.tls.CertificateContentBuilder;
@@ -72,20 +74,22 @@ public final class StandInAgent {
         List<String> command = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
         command.addAll(
                 List.of("http://localhost:" + plain.getLocalPort(), "https://127.0.0.1:" + secure.getLocalPort()));
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().put("CONSUL_HTTP_ADDR", "127.0.0.1:" + plain.getLocalPort());
-        builder.environment().put("CONSUL_TLS_SERVER_NAME", "server.dc1.consul");
-        builder.environment().put("CONSUL_HTTP_TOKEN", "training");
-        builder.environment().put("CONSUL_CACERT", caFile.toString());
-        Process training = builder.start();
-        boolean finished = training.waitFor(TRAINING_LIMIT);
-        if (!finished) {
-            training.descendants().forEach(ProcessHandle::destroyForcibly);
-            training.destroyForcibly();
+        Map<String, String> environment = Map.of(
+                "CONSUL_HTTP_ADDR",
+                "127.0.0.1:" + plain.getLocalPort(),
+                "CONSUL_TLS_SERVER_NAME",
+                "server.dc1.consul",
+                "CONSUL_HTTP_TOKEN",
+                "training",
+                "CONSUL_CACERT",
+                caFile.toString());
+        int status;
+        try (ChildProcess training =
+                ChildProcess.start(command, environment, new ProcessStreams.Piped(new byte[0], (_, _) -> {}))) {
+            status = training.awaitExit(TRAINING_LIMIT) ? training.await() : 1;
         }
         Files.delete(caFile);
-        Runtime.getRuntime().halt(finished ? training.exitValue() : 1);
+        Runtime.getRuntime().halt(status);
     }
 
     /** Writes a new CA's certificate to a file, and returns a server identity that it has signed. */

@@ -163,6 +163,17 @@ final class PackageRulesTest {
             .because("code that writes its own requests is a second HTTP client; use Connector or WebClient");
 
     @ArchTest
+    static final ArchRule onePackageStartsProcesses = noClasses()
+            .that()
+            // The Java SDK cannot depend on base.
+            .resideOutsideOfPackages("dev.praetor.base.process", "dev.praetor.testing..", "dev.praetor.bench..")
+            .should()
+            .dependOnClassesThat(assignableTo(ProcessBuilder.class))
+            .orShould()
+            .callMethodWhere(new StaticCalls("java.lang.Runtime", "exec"))
+            .because("ChildProcess and Programs handle process groups, pipes and Go's error messages once");
+
+    @ArchTest
     static final ArchRule onlyCoreRaftMessagesAreHandled = noClasses()
             .should()
             .dependOnClassesThat(resideInAnyPackage("com.alipay.sofa.jraft.rpc.impl.cli.."))

@@ -2,6 +2,7 @@ package dev.praetor.cli.command.login;
 
 import dev.praetor.base.Platform;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.process.Programs;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
@@ -90,10 +91,7 @@ record OidcLogin(AgentCalls agent, Terminal terminal) {
             case UNIX -> List.of("xdg-open", url);
         };
         try {
-            new ProcessBuilder(opener)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+            Programs.startSilently(opener);
         } catch (IOException unavailable) {
             terminal.error().println("Could not start a browser. Open the URL yourself.");
         }

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.connect.envoy;
 
+import dev.praetor.base.process.Programs;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.connect.envoy;
 
 import dev.praetor.agent.start.ProcessSignal;
+import dev.praetor.base.process.Programs;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.process.CommandProcess;
 import dev.praetor.cli.terminal.Terminal;

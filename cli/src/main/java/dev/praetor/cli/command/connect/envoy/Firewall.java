@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.connect.envoy;
 
 import dev.praetor.base.Lists;
+import dev.praetor.base.process.Programs;
 import dev.praetor.cli.command.connect.envoy.Redirection.Family;
 import java.io.IOException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.praetor.cli.command.connect.envoy;
+package dev.praetor.base.process;
 
 import dev.praetor.base.go.GoExec;
 import java.io.IOException;
@@ -7,8 +7,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Runs short-lived programs. */
-final class Programs {
+/** Runs the system's tools. A user's command needs {@link ChildProcess}, which can stop its descendants too. */
+public final class Programs {
     /** Enough for the NAT table of a busy Kubernetes node. */
     private static final int MAX_OUTPUT_BYTES = 32 << 20;
 
@@ -21,12 +21,12 @@ final class Programs {
      *
      * @throws IOException with that output if the program fails
      */
-    static String output(List<String> command) throws IOException {
+    public static String output(List<String> command) throws IOException {
         return output(command, "");
     }
 
     /** Like {@link #output(List)}, with the program's standard input. */
-    static String output(List<String> command, String input) throws IOException {
+    public static String output(List<String> command, String input) throws IOException {
         Process process;
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -48,6 +48,14 @@ final class Programs {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while running " + command.getFirst(), e);
         }
+    }
+
+    /** Starts a program whose output is discarded, and does not wait for it. */
+    public static Process startSilently(List<String> command) throws IOException {
+        return new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 
     private static void write(Process process, String input) {
