@@ -19,6 +19,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        ProcessName.takeFromLauncher();
         configureJdk();
         Terminal terminal = new Terminal(
                 System.in,

@@ -37,10 +37,11 @@ final class StartTest {
     }
 
     @Test
-    void symlinkNamedConsulStartsAnAgent() throws IOException {
+    void symlinkNamedConsulStartsAnAgentWithThatProcessName() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("consul"), Path.of(Executable.path()));
         try (TestAgent agent = TestAgent.start(link.toString(), directory, List.of("-dev"))) {
             assertThat(agent.get("/v1/agent/self").body()).contains("\"interop\"");
+            assertThat(Path.of("/proc/" + agent.process().pid() + "/comm")).hasContent("consul");
         }
     }
 

@@ -218,10 +218,11 @@ public final class ServerProcess implements Closeable {
 
     /** Returns whether the kernel reports that the process is a stopped JVM, and not a wrapper around a running one. */
     public boolean isFrozen() {
+        Path entry = Path.of("/proc/" + Objects.requireNonNull(process).pid());
         try {
-            return Files.readString(
-                            Path.of("/proc/" + Objects.requireNonNull(process).pid() + "/stat"))
-                    .contains("(java) T ");
+            // The process has the launcher's name, so only its executable identifies it.
+            return Files.readSymbolicLink(entry.resolve("exe")).endsWith("java")
+                    && Files.readString(entry.resolve("stat")).contains(") T ");
         } catch (IOException exited) {
             return false;
         }
