@@ -5,8 +5,13 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.migration.ConsulRelease;
 import dev.praetor.model.migration.ServerRegistrations;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.server.ca.provider.ConfigValues;
+import dev.praetor.server.ca.vault.VaultProvider;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -59,6 +64,25 @@ public final class Warnings {
                         "locality",
                         "Consul's snapshots omit the Locality of these nodes, which have no agent: " + Names.join(lost),
                         "Save /v1/catalog/nodes from Consul, and register these nodes again after the takeover");
+    }
+
+    /** Reports a Vault CA whose AWS login may sign as another identity after the takeover. */
+    public static Optional<Finding> vaultLogin(Map<String, ?> caConfig) {
+        List<String> params;
+        try {
+            params = VaultProvider.awsParamsThatDifferFromConsul(new ConfigValues(caConfig));
+        } catch (RpcException invalid) {
+            // The check of the stored objects reports it.
+            return Optional.empty();
+        }
+        return params.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.warn(
+                        "ca",
+                        "Vault's AWS login sets " + Names.join(params)
+                                + ", so Praetor may sign as another AWS identity than Consul",
+                        "Bind that identity to the role in Vault too; see \"Log in with an AWS identity\" in"
+                                + " docs/mesh.md"));
     }
 
     /**

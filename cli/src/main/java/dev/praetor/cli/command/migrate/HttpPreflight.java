@@ -68,7 +68,7 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                 new ArrayList<>(List.of(version, Preflight.servers(agents, peers), Preflight.standbys(agents)));
         findings.addAll(SnapshotChecks.run(agent, terminal, agents, config));
         findings.addAll(List.of(
-                attempt("ca", "fail", () -> Preflight.ca(caProvider())),
+                attempt("ca", "fail", this::ca),
                 attempt("federation", "fail", () -> Preflight.federation(gatewayMeta())),
                 attempt(
                         "topology",
@@ -179,6 +179,15 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                         Fields.flag(peer, "Voter"),
                         0))
                 .toList();
+    }
+
+    private Finding ca() throws ClientException {
+        Map<String, @Nullable Object> ca = object("/v1/connect/ca/configuration");
+        String provider = Fields.text(ca, "Provider");
+        Finding support = Preflight.ca(provider);
+        return provider.equals("vault")
+                ? Warnings.vaultLogin(Fields.object(ca.get("Config"))).orElse(support)
+                : support;
     }
 
     private String caProvider() throws ClientException {

@@ -125,6 +125,28 @@ final class MigrateCheckCommandTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        aws     | "role_arn": "r"                                             | role_arn
+        aws     | "role_arn": "r", "access_key": "a", "secret_key": "hush"    | role_arn
+        aws     | "filename": "/keys", "profile": "p"                         | filename, profile
+        aws     | "profile": "p", "access_key": "a", "secret_key": "hush"     |
+        aws     | "role_arn": "r", "web_identity_token_file": "/token"        |
+        aws     | "role_arn": "r", "iam_http_request_method": "POST"          |
+        aws     | "role": "consul"                                            |
+        approle | "profile": "p"                                              |
+        """)
+    void warnsIfVaultsAwsLoginMaySignAsAnotherIdentity(String type, String params, String named) {
+        agent.respond("GET /v1/connect/ca/configuration", """
+            {"Provider": "vault", "Config": {"AuthMethod": {"Type": "%s", "Params": {%s}}}}
+            """.formatted(type, params));
+
+        assertThat(check(named == null ? 0 : 1))
+                .containsPattern(
+                        named == null ? "ok +ca .*vault" : "warn +ca +Vault's AWS login sets " + named + ", so")
+                .doesNotContain("hush");
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "agent/members",

@@ -106,6 +106,24 @@ record AwsLogin(String role, AwsSigner.Settings settings) {
         return restricted;
     }
 
+    /**
+     * Returns the parameters that can select another identity than they do in Consul. Consul assumes a role only with a
+     * web identity, and prefers the environment to a file or profile.
+     */
+    List<String> paramsThatDifferFromConsul() {
+        boolean hasKey = !settings.accessKey().isEmpty();
+        if (!hasKey && !settings.webIdentityTokenFile().isEmpty()) {
+            return List.of();
+        }
+        Map<String, String> params = new TreeMap<>(Map.of("role_arn", settings.roleArn()));
+        if (!hasKey) {
+            params.put("filename", settings.credentialsFile());
+            params.put("profile", settings.profile());
+        }
+        params.values().removeIf(String::isEmpty);
+        return List.copyOf(params.keySet());
+    }
+
     /** Signs a new request for each login, because a signature expires. Blocks. */
     VaultAuth.LoginData loginData(AwsSigner signer) throws IOException {
         AwsSigner.SignedRequest request;

@@ -74,6 +74,18 @@ public final class VaultProvider implements CaProvider {
     }
 
     /**
+     * Returns the parameters of an AWS login with which Consul may sign as another identity.
+     *
+     * @throws RpcException if the auth method is invalid
+     */
+    public static List<String> awsParamsThatDifferFromConsul(ConfigValues values) {
+        Map<?, ?> method = VaultSettings.authMethod(values);
+        AwsLogin aws =
+                method == null ? null : VaultAuth.read(new ConfigValues(method)).aws();
+        return aws == null ? List.of() : aws.paramsThatDifferFromConsul();
+    }
+
+    /**
      * Checks the settings and reads the files that they name, without contacting Vault. The caller must first apply the
      * {@link CredentialPolicy}.
      *
