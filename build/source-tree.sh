@@ -22,12 +22,13 @@ fresh() {
 
 build() {
     if [ -n "$maven" ]; then
-        say 'building Praetor requires Maven 3.8 or newer. On Debian and Ubuntu, run this as root: apt update && apt install maven'
+        say 'building Praetor requires Maven 3.8 or newer.'
+        advise
         exit 1
     fi
     if ! [ -x "$jdk/bin/javac" ]; then
-        say "$jdk has no Java compiler. To install a full JDK on Debian and Ubuntu, run this as root:"
-        say "  $(installation)"
+        say "$jdk has no Java compiler, so building Praetor requires a full JDK."
+        advise
         exit 1
     fi
     mkdir -p "$output" || exit 1

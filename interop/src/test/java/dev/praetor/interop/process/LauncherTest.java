@@ -115,6 +115,30 @@ final class LauncherTest {
     }
 
     @Test
+    void usesAnInstalledJdkIfTheBundledRuntimeCannotRun() throws IOException {
+        stubJava("echo installed");
+        Path installed = Files.move(home.resolve("runtime"), directory.resolve("jdk"));
+        shell("cp -a jdk home/runtime && echo '#!/missing/ld-linux.so' >home/runtime/bin/java", "sh")
+                .assertSuccess();
+        Path script = Path.of(launcher);
+        Files.writeString(
+                script,
+                Files.readString(script).replaceAll("/lib(64)?/ld-linux|/usr/lib/jvm/|/opt/|/usr/java/", "/nowhere/"));
+        String version = " HOME=/nowhere PATH=/nowhere \"$0\" version";
+
+        assertThat(shell("JAVA_HOME=" + installed + version, launcher).assertSuccess())
+                .isEqualTo("installed\n");
+        ExternalProgram.Result withoutJdk = shell("JAVA_HOME=" + version, launcher);
+        assertThat(withoutJdk.status()).isEqualTo(1);
+        assertThat(withoutJdk.output()).startsWith("praetor: the bundled Java runtime needs Linux with glibc, and no JDK 25");
+
+        // A runtime that was built for this system still comes first.
+        stubJava("[ \"$1\" = -fullversion ] || echo bundled");
+        assertThat(shell("JAVA_HOME=" + installed + version, launcher).assertSuccess())
+                .isEqualTo("bundled\n");
+    }
+
+    @Test
     void makeCacheReportsAReadOnlyDirectory() throws IOException {
         stubJava("exit 1");
         // Permission bits do not restrict root, but a read-only mount does.

@@ -96,15 +96,23 @@ final class StartTest {
         "debian, 12, 'apt update && apt install extrepo maven && extrepo enable zulu-openjdk && apt update && apt"
                 + " install zulu25-jdk-headless'",
         "debian, 13, apt update && apt install openjdk-25-jdk-headless maven",
-        "ubuntu, 24.04, apt update && apt install openjdk-25-jdk-headless maven"
+        "ubuntu, 24.04, apt update && apt install openjdk-25-jdk-headless maven",
+        "alpine, 3.23, apk add openjdk25-jdk maven",
+        "macos, 26, brew install openjdk@25 maven"
     })
     void missingJdkErrorShowsTheInstallCommand(String system, String version, String command)
             throws IOException, InterruptedException {
         Path release = directory.resolve("os-release");
-        Files.writeString(release, "ID=" + system + "\nVERSION_ID=\"" + version + "\"\n");
+        Path library = directory.resolve("Library");
+        if (system.equals("macos")) {
+            Files.createDirectory(library);
+        } else {
+            Files.writeString(release, "ID=" + system + "\nVERSION_ID=\"" + version + "\"\n");
+        }
         Path copy = Files.copy(Path.of(Executable.path()), directory.resolve("praetor"));
         String script = Files.readString(copy)
                 .replaceAll("/usr/lib/jvm/|/opt/|/usr/java/|/Library/", "/nowhere/")
+                .replace("/System/Library", library.toString())
                 .replace("/etc/os-release", release.toString());
         Files.writeString(copy, script);
         Files.copy(
