@@ -30,5 +30,6 @@ chmod 755 "$home/praetor"
 sh "$(dirname "$0")/launcher-jar.sh" "$home"
 cat "$home/praetor" "$home"/lib/praetor-*.jar | cksum >"$home/lib/checksum"
 "$home/praetor" --make-cache "$caches" || echo "praetor: continuing without a startup cache; starts will be slower" >&2
-"$home/praetor" --make-cache commands || echo "praetor: the archive will have no startup cache" >&2
+# The launcher's own build creates no archive.
+[ "$3" = dev ] || sh "$(dirname "$0")/archive-cache.sh" "$home" || echo "praetor: the archive will have no startup cache" >&2
 : >"$home/built"

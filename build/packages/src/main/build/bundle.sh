@@ -42,6 +42,7 @@ done | sed 's/:$//' >"$folder/lib/classpath"
 case $(uname -m):$platform in
     x86_64:x64 | aarch64:arm64)
         touch -d 2026-01-01T00:00:00Z "$folder/runtime/release" "$folder/runtime/lib/modules" "$folder"/lib/*.jar
-        "$folder/praetor" --make-cache commands || echo "packages: the $platform archive will have no startup cache"
+        sh "${0%/*}/../../../../distribution/src/main/build/archive-cache.sh" "$folder" ||
+            echo "packages: the $platform archive will have no startup cache"
         ;;
 esac

@@ -73,17 +73,13 @@ is_current() {
 
 # Creates the cache that an archive includes, for `praetor --make-cache commands`.
 make_command_cache() {
-    cache=$home/cache cache_file=$home/cache/command.aot
+    cache=$home/cache
     compute_key && lock_training || return 1
     # shellcheck disable=SC2034 # abort_training reads them.
     step='' server='' peer='' dev='' client=''
     trap 'abort_training; exit 1' HUP INT TERM
     mkdir -p "$cache" && rm -f "$cache"/command-*.aot
-    if is_current; then
-        cp "$cache_file" "$cache.new"
-    else
-        train_commands_alone "$cache.new"
-    fi && install_sealed "$cache.new/command.aot" "$cache"
+    train_commands_alone "$cache.new" && install_sealed "$cache.new/command.aot" "$cache"
     made=$?
     rm -rf "$cache.new"
     [ $made = 0 ] || say 'cannot create the startup cache: the training run failed'

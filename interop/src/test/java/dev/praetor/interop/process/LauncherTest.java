@@ -130,7 +130,8 @@ final class LauncherTest {
                 .isEqualTo("installed\n");
         ExternalProgram.Result withoutJdk = shell("JAVA_HOME=" + version, launcher);
         assertThat(withoutJdk.status()).isEqualTo(1);
-        assertThat(withoutJdk.output()).startsWith("praetor: the bundled Java runtime needs Linux with glibc, and no JDK 25");
+        assertThat(withoutJdk.output())
+                .startsWith("praetor: the bundled Java runtime needs Linux with glibc, and no JDK 25");
 
         // A runtime that was built for this system still comes first.
         stubJava("[ \"$1\" = -fullversion ] || echo bundled");

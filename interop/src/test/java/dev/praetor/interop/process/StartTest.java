@@ -1,6 +1,7 @@
 package dev.praetor.interop.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
@@ -65,17 +66,11 @@ final class StartTest {
 
     @Test
     void unpackedArchiveIsSelfContained() throws IOException, InterruptedException {
-        Path archive;
-        try (Stream<Path> files = Files.list(Executable.root().resolve("build/distribution/target"))) {
-            archive = files.filter(file -> file.toString().endsWith(".tar.gz"))
-                    .findFirst()
-                    .orElseThrow();
-        }
         // Unpack over an older release, whose cache holds classes that no longer exist.
         Files.createDirectory(directory.resolve("cache"));
         Files.writeString(directory.resolve("cache/jdk"), "JAVA_VERSION=\"25\"");
         Files.writeString(directory.resolve("cache/command.aot"), "classes of an older release");
-        run(directory, "tar", "xzf", archive.toString(), "--strip-components=1");
+        run(directory, "tar", "xzf", archive(), "--strip-components=1");
         assertThat(directory.resolve("cache/jdk")).isEmptyFile();
         assertThat(directory.resolve("LICENSE")).exists();
         assertThat(directory.resolve("THIRD-PARTY.md")).content().contains("pkg:npm/preact@");
@@ -89,6 +84,31 @@ final class StartTest {
         assertThat(traceCommand()).doesNotContain(CACHED_TLS_CLASS);
         run(directory, "./praetor", "--make-cache", "commands");
         assertThat(traceCommand()).contains(CACHED_TLS_CLASS);
+    }
+
+    @Test
+    void archivesCacheDoesNotRevealTheBuildDirectory() throws IOException, InterruptedException {
+        assumeTrue(
+                run(directory, "sh", "-c", "unshare -rm mount --bind . /mnt || echo failed")
+                        .isEmpty(),
+                "needs mount namespaces");
+        run(directory, "tar", "xzf", archive(), "--strip-components=1", "--wildcards", "*/cache/command-*.aot");
+        Path cache =
+                directory.resolve(run(directory, "sh", "-c", "echo cache/*.aot").strip());
+        String content = Files.readString(cache, StandardCharsets.ISO_8859_1);
+
+        assertThat(Stream.of("/mnt/lib/praetor-cli", "build/distribution/target")
+                        .filter(content::contains))
+                .containsExactly("/mnt/lib/praetor-cli");
+    }
+
+    private static String archive() throws IOException {
+        try (Stream<Path> files = Files.list(Executable.root().resolve("build/distribution/target"))) {
+            return files.map(Path::toString)
+                    .filter(file -> file.endsWith(".tar.gz"))
+                    .findFirst()
+                    .orElseThrow();
+        }
     }
 
     @ParameterizedTest
