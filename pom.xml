@@ -73,6 +73,28 @@
       </properties>
     </profile>
     <profile>
+      <id>macos</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <rocksdb.classifier>osx</rocksdb.classifier>
+      </properties>
+    </profile>
+    <profile>
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <rocksdb.classifier>win64</rocksdb.classifier>
+      </properties>
+    </profile>
+    <profile>
       <!-- The example applications, and the tests that are tagged slow. -->
       <id>slow</id>
       <properties>
@@ -236,6 +258,8 @@
     <spring.version>7.1.0</spring.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
     <rocksdb.version>8.8.1</rocksdb.version>
+    <!-- This jar has the libraries for x86-64 and arm64. The profiles macos and windows select others. -->
+    <rocksdb.classifier>linux64</rocksdb.classifier>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!--
@@ -384,7 +408,7 @@
         <groupId>org.rocksdb</groupId>
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
-        <classifier>linux64</classifier>
+        <classifier>${rocksdb.classifier}</classifier>
       </dependency>
       <dependency>
         <groupId>dev.praetor</groupId>

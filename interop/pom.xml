@@ -162,6 +162,26 @@
       </properties>
     </profile>
     <profile>
+      <!-- The end-to-end tests use Linux's loopback addresses, namespaces and /proc. Only the architecture tests run elsewhere. -->
+      <id>not-linux</id>
+      <activation>
+        <os>
+          <name>!linux</name>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>spring</id>
       <properties>
         <test.excluded/>

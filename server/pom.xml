@@ -55,7 +55,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <classifier>linux64</classifier>
+      <classifier>${rocksdb.classifier}</classifier>
     </dependency>
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>

@@ -44,6 +44,11 @@ case ${4-} in
         ;;
 esac
 
+if [ "$(uname)" != Linux ]; then
+    say 'skipped, because they can only be built on Linux'
+    exit
+fi
+
 make x64 amd64 ''
 for jdk in "${PRAETOR_JDK_ARM64:-/nowhere}" /usr/lib/jvm/*-25-*arm64; do
     if [ -d "$jdk/jmods" ]; then

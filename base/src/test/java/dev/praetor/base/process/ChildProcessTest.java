@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -94,6 +96,7 @@ class ChildProcessTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs setsid")
     void runsInItsOwnProcessGroup() throws Exception {
         try (ChildProcess process = shell("kill -TERM 0; sleep 60", "")) {
             assertThat(process.await()).isEqualTo(128 + 15);
@@ -101,6 +104,7 @@ class ChildProcessTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs setsid")
     void killsDescendantsThatHoldTheOutputAfterExit(@TempDir Path directory) throws Exception {
         Path pidFile = directory.resolve("left");
         try (ChildProcess process = shell("echo first; sleep 600 & echo $! > \"$1\"; exit 0", "", pidFile.toString())) {
@@ -124,6 +128,7 @@ class ChildProcessTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs setsid")
     void detachesFromADescendantThatLeftTheGroup(@TempDir Path directory) throws Exception {
         Path pidFile = directory.resolve("left");
         try (ChildProcess process =

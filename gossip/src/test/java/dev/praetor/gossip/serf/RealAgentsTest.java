@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +50,7 @@ import org.slf4j.LoggerFactory;
  * Tests interoperability with the Consul binary in {@code CONSUL_BINARY}, as server and as client, and with Debian's
  * {@code serf}. A test is skipped with a message if its binary is missing.
  */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 final class RealAgentsTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";

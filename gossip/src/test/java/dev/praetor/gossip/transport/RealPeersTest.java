@@ -34,12 +34,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests a memberlist node against the Go implementations: Debian's {@code serf} and the Consul binary in
  * {@code CONSUL_BINARY}. A test is skipped with a message if its binary is missing.
  */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 final class RealPeersTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";

@@ -35,6 +35,8 @@ import org.hamcrest.Matchers;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests calls to Praetor's server port and to misbehaving servers (wire-rpc.md section 2, pool). */
 class ConnectionPoolTest {
@@ -416,6 +418,7 @@ class ConnectionPoolTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
     void usesConfiguredSourceAddress() throws Exception {
         try (ConnectionPool bound = new ConnectionPool(
                 new Dialer(loops, TransportSecurity.PLAIN, InetAddress.getByName("127.0.0.9")), PoolSettings.CLIENT)) {

@@ -45,6 +45,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(120)
 @Tag("consul")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
 class RealConsulTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);

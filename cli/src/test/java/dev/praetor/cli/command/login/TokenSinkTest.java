@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class TokenSinkTest {
@@ -59,6 +61,7 @@ class TokenSinkTest {
 
     /** {@code /dev/stdout} is such a link. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
     void writesThroughALinkToAnOpenFile() throws IOException {
         Path link = Files.createSymbolicLink(directory.resolve("out"), Path.of("/proc/self/fd/1000000"));
         assertThatThrownBy(() -> write(link)).hasMessageStartingWith("open " + link + ": ");

@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
@@ -166,6 +168,7 @@ final class DnsSocketsTest {
 
     /** A client accepts a response only from the address it queried. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
     void respondsFromTheQueriedAddress() throws Exception {
         InetSocketAddress wildcard = dns.bindUdp(new InetSocketAddress("0.0.0.0", 0));
         for (String destination : List.of("127.0.0.1", "127.0.0.2", "127.9.8.7", "127.0.0.2")) {
