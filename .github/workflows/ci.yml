@@ -35,7 +35,7 @@ jobs:
           # The upgrade tests build earlier releases from the history.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/praetor-*
           key: ${{ matrix.stages }}-${{ hashFiles('**/pom.xml', '**/package-lock.json', '.ci/*') }}
@@ -48,7 +48,7 @@ jobs:
           echo "$STAGES" | xargs .ci/run
       - name: Keep the logs and screenshots of a failure
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.stages }}
           include-hidden-files: true
