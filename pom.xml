@@ -240,7 +240,7 @@
     <re2j.version>1.8</re2j.version>
     <scram.version>3.4</scram.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <aws.version>2.59.7</aws.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <msgpack.version>0.9.12</msgpack.version>

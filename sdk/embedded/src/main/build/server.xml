@@ -65,11 +65,13 @@
           <include>org/bouncycastle/internal/asn1/**</include>
           <include>org/bouncycastle/jcajce/*.class</include>
           <include>org/bouncycastle/jcajce/io/*.class</include>
+          <include>org/bouncycastle/jcajce/spec/ContextParameterSpec.class</include>
           <include>org/bouncycastle/jcajce/util/*.class</include>
           <include>org/bouncycastle/math/**</include>
           <include>org/bouncycastle/operator/**</include>
           <include>org/bouncycastle/pkcs/*.class</include>
           <include>org/bouncycastle/pqc/asn1/*.class</include>
+          <include>org/bouncycastle/pqc/crypto/xwing/XWing*Parameters.class</include>
           <include>org/bouncycastle/util/**</include>
         </includes>
       </unpackOptions>
