@@ -19,7 +19,7 @@ final class Linger {
 
     /** Sends a raw response and closes the connection. The connection's handlers receive no more input. */
     static void afterResponse(Channel channel, byte[] response) {
-        channel.pipeline().addFirst(new LingeringInput());
+        discardInput(channel);
         channel.writeAndFlush(Unpooled.wrappedBuffer(response)).addListener(_ -> begin(channel));
     }
 
@@ -36,8 +36,16 @@ final class Linger {
         if (tls == null) {
             duplex.shutdownOutput();
         } else {
+            // Once its output is closed, BoringSSL's engine reports any further input as the end of the connection.
+            discardInput(channel);
             tls.closeOutbound();
         }
         LingeringInput.setDeadline(channel, channel);
+    }
+
+    private static void discardInput(Channel channel) {
+        if (!(channel.pipeline().first() instanceof LingeringInput)) {
+            channel.pipeline().addFirst(new LingeringInput());
+        }
     }
 }
