@@ -71,13 +71,6 @@ final class QuotaExemptions {
         };
     }
 
-    /** Whether applications need a command to elect a leader. */
-    static boolean isLocking(Command command) {
-        return command.request() instanceof SessionRequest
-                || (command.request() instanceof KVSRequest write
-                        && (write.op().equals("lock") || write.op().equals("unlock")));
-    }
-
     private static boolean addsNothing(TxnOp operation) {
         String verb = verb(operation);
         return deletes(verb) || verb.startsWith("get") || verb.startsWith("check-");

@@ -15,6 +15,7 @@ import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
@@ -36,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The quota follows from the smallest capacity among this server and the voters, because each of them must hold the
  * whole state. Capacities travel in gossip, so a new leader knows them at once, including those of failed voters.
  *
- * <p>A full store must not break the cluster, so a reserve of an eighth of the quota is open to health updates, leader
- * tasks, sessions, locks and commands that will probably fail. Thread-safe.
+ * <p>A full store must not break the cluster, so some commands may exceed the quota by their {@link QuotaReserve}.
+ * Thread-safe.
  */
 public final class StoreQuota {
 
@@ -45,8 +46,6 @@ public final class StoreQuota {
 
     /** The default heaps of equal machines differ slightly, and a restore leaves an eighth of the heap free. */
     private static final int SIMILAR_DIVISOR = 32;
-
-    private static final int RESERVE_DIVISOR = 8;
 
     /** Rough bounds may claim only this part of the free space, so that they do not crowd out writes that fit. */
     private static final int ROUGH_DIVISOR = 8;
@@ -57,14 +56,12 @@ public final class StoreQuota {
     /** The growth that a health update with short output is always allowed. */
     private static final int SHORT_UPDATE_BYTES = 2_048;
 
-    /** The largest session or lock that may use the reserve. */
-    private static final int MAX_LOCK_BYTES = 4_096;
-
     private final Consensus raft;
     private final Schema schema;
     private final Pool lan;
     private final String nodeName;
     private final Clock clock;
+    private final CandidateSessions candidates = new CandidateSessions();
     private volatile @Nullable Smallest cached;
 
     /** The growth of the commands in flight, in bytes. */
@@ -113,10 +110,8 @@ public final class StoreQuota {
         if (growth.bytes() <= 0) {
             return raft.apply(command, expectedTerm);
         }
-        boolean usesReserve = byLeader
-                || growth.kind() != Growth.Kind.DATA
-                || (growth.bytes() <= MAX_LOCK_BYTES && QuotaExemptions.isLocking(command));
-        if (claim(growth.bytes(), usage.quota() + (usesReserve ? usage.quota() / RESERVE_DIVISOR : 0), 1)) {
+        QuotaReserve reserve = QuotaReserve.of(command, growth, byLeader, raft.snapshot());
+        if (claim(growth, usage, reserve) || claimForCandidate(command, growth, usage)) {
             return applyClaimed(command, expectedTerm, growth.bytes());
         }
         Command shortened = growth.kind() == Growth.Kind.HEALTH ? withShortOutput(command) : null;
@@ -135,8 +130,22 @@ public final class StoreQuota {
         // A restore checks this server's free heap itself. That check covers the other voters only if they are alike.
         long room = votersRestoreAlike() ? Long.MAX_VALUE : usage.quota() + usage.quota() / 2 - usage.bytes();
         // A snapshot of a full store includes what was written to the reserve.
-        long reserve = usage.quota() / RESERVE_DIVISOR;
+        long reserve = QuotaReserve.FAILOVER.bytes(usage.quota());
         return TableVersion.heapBytes(staging.tables()) <= Math.clamp(room, reserve, usage.quota() + reserve);
+    }
+
+    private boolean claimForCandidate(Command command, Growth growth, StoreUsage usage) {
+        return command.request() instanceof SessionRequest write
+                && growth.bytes() <= QuotaReserve.MAX_BYTES
+                && candidates.admit(
+                        write.session(),
+                        raft.snapshot(),
+                        clock.nanoTime(),
+                        () -> claim(growth, usage, QuotaReserve.CANDIDATE));
+    }
+
+    private boolean claim(Growth growth, StoreUsage usage, QuotaReserve reserve) {
+        return claim(growth.bytes(), usage.quota() + reserve.bytes(usage.quota()), 1);
     }
 
     /** Reads the state under the lock, so that a command is always counted as in flight or as applied. */
