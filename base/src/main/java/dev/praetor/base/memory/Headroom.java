@@ -2,6 +2,7 @@ package dev.praetor.base.memory;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,6 +32,7 @@ public final class Headroom {
     private final LongSupplier used;
     private final Runnable collector;
     private final LongSupplier nanoTime;
+    private final AtomicLong rejections = new AtomicLong();
 
     /** Bytes in use after the last collection. */
     @GuardedBy("this")
@@ -60,10 +62,16 @@ public final class Headroom {
      */
     public void require(long bytes, String purpose) {
         if (bytes >= LARGE && !grant(bytes)) {
+            rejections.incrementAndGet();
             throw MemoryLimitException.exhausted("Not enough memory for " + purpose + ": another " + bytes
                     + " bytes would exceed the limit of " + limit + " bytes, 7/8 of the agent's heap; "
                     + HeapShare.REMEDY);
         }
+    }
+
+    /** The number of allocations rejected so far. */
+    public long rejections() {
+        return rejections.get();
     }
 
     private synchronized boolean grant(long bytes) {

@@ -14,6 +14,7 @@ import dev.praetor.rpc.call.Headers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -25,8 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Fills the state and several memory pools of a server with a small heap at the same time. */
 @Tag("slow")
@@ -38,17 +40,21 @@ class FullPoolsTest {
     private static final long FUTURE_INDEX = 1L << 40;
 
     private final List<Socket> connections = new ArrayList<>();
+    private final List<CompletableFuture<HttpResponse<String>>> watches = new ArrayList<>();
 
     @AfterEach
     void disconnect() throws IOException {
+        watches.forEach(watch -> watch.cancel(true));
         for (Socket connection : connections) {
             connection.close();
         }
     }
 
-    @Test
-    void smallRequestsAndRaftWorkWhileEverythingIsFull(@TempDir Path directory) throws IOException {
-        try (SmallServer server = new SmallServer(directory);
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void smallRequestsAndRaftWorkWhileEverythingIsFull(HttpClient.Version version, @TempDir Path directory)
+            throws IOException {
+        try (SmallServer server = new SmallServer(directory, version);
                 RunningChecks checks = new RunningChecks(server)) {
             server.put("/v1/kv/small", "first");
             String session = server.put(
@@ -81,6 +87,7 @@ class FullPoolsTest {
             server.put("/v1/agent/check/fail/idle0?note=disk+full", "");
             assertThat(server.get("/v1/health/state/critical")).contains("idle0", "disk full");
             checks.awaitProgress();
+            assertThat(watches).noneMatch(CompletableFuture::isDone);
 
             disconnect();
             await().until(() -> server.send("PUT", "/v1/kv/large0", LARGE_VALUE).statusCode() == 200);
@@ -111,12 +118,10 @@ class FullPoolsTest {
     }
 
     /** Holds about 20 MB, which is within the limit for HTTP requests alone. */
-    private void parkHttpRequests(SmallServer server) throws IOException {
-        byte[] request = ("GET /v1/kv/unchanged?wait=10m&index=" + FUTURE_INDEX
-                        + " HTTP/1.1\r\nHost: test\r\nX-Padding: " + "x".repeat(500_000) + "\r\n\r\n")
-                .getBytes(UTF_8);
+    private void parkHttpRequests(SmallServer server) {
         for (int count = 0; count < 40; count++) {
-            connect(server.httpPort()).getOutputStream().write(request);
+            watches.add(server.beginGet("/v1/kv/unchanged?wait=10m&index=" + FUTURE_INDEX, 500_000));
+            assertThat(server.get("/v1/kv/small?raw")).isEqualTo("first");
         }
     }
 

@@ -6,6 +6,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.DefaultDenyAgents;
+import dev.praetor.interop.agent.HttpsPort;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.Method;
@@ -41,8 +42,8 @@ final class SmallServer implements AutoCloseable {
     private final Path directory;
     private final List<Integer> ports = Ports.free(3);
     private final Loops loops = Loops.create(1);
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpsPort https = new HttpsPort();
+    private final HttpClient http;
     private ConnectionPool pool;
     private volatile TestAgent agent;
 
@@ -50,7 +51,13 @@ final class SmallServer implements AutoCloseable {
     record Response(Bytes body, String error) {}
 
     SmallServer(Path directory) {
+        this(directory, HttpClient.Version.HTTP_1_1);
+    }
+
+    /** @param version for all HTTP requests. Over HTTP/2 they share one connection, as a Go program's do */
+    SmallServer(Path directory, HttpClient.Version version) {
         this.directory = directory;
+        http = https.newClient(version);
         agent = start();
         pool = new ConnectionPool(new Dialer(loops, TransportSecurity.PLAIN), PoolSettings.CLIENT);
     }
@@ -71,7 +78,13 @@ final class SmallServer implements AutoCloseable {
                         "-data-dir",
                         directory.resolve("data").toString(),
                         "-hcl",
-                        settings));
+                        settings,
+                        "-hcl",
+                        usesHttps() ? https.configure(directory) : "ports { https = -1 }"));
+    }
+
+    private boolean usesHttps() {
+        return http.version() == HttpClient.Version.HTTP_2;
     }
 
     /** Kills the server, so that it has to replay its log. */
@@ -88,10 +101,6 @@ final class SmallServer implements AutoCloseable {
 
     int rpcPort() {
         return ports.get(0);
-    }
-
-    int httpPort() {
-        return agent.httpPort();
     }
 
     /** Sends an RPC request without waiting for the response. */
@@ -119,11 +128,24 @@ final class SmallServer implements AutoCloseable {
     }
 
     HttpResponse<byte[]> send(String method, String path, byte[] body) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(agent.url() + path))
+        HttpRequest request = request(path)
                 .timeout(TIMEOUT)
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
                 .build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
+        HttpResponse<byte[]> response =
+                http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
+        assertThat(response.version()).isEqualTo(http.version());
+        return response;
+    }
+
+    /** Sends a GET request with a header of the given length, without waiting. Canceling the result aborts it. */
+    CompletableFuture<HttpResponse<String>> beginGet(String path, int padding) {
+        return http.sendAsync(
+                request(path).header("X-Padding", "x".repeat(padding)).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create((usesHttps() ? https.url() : agent.url()) + path));
     }
 
     /** Sends an HTTP request that must succeed. */

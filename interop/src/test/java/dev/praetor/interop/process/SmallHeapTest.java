@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.HttpsPort;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpClient.Version;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * An agent with a heap of 128 MiB survives expensive requests, keeps secrets out of its log and stops serving deleted
@@ -45,6 +48,7 @@ final class SmallHeapTest {
     private static final String ROOT = "11111111-2222-4333-8444-555555555555";
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Pattern SECRET_ID = Pattern.compile("\"SecretID\": ?\"([^\"]+)\"");
+    private static final HttpsPort HTTPS = new HttpsPort();
 
     @TempDir
     private static Path directory;
@@ -67,7 +71,8 @@ final class SmallHeapTest {
             acl { enabled = true, default_policy = "deny", tokens { initial_management = "%s", agent = "%s" } }
             ui_config { enabled = true, metrics_proxy { base_url = "%s" } }
             """.formatted(ROOT, ROOT, backendUrl("PROXYPASSWORD"));
-        agent = TestAgent.launch(script.toString(), directory, List.of("-dev", "-hcl", config));
+        agent = TestAgent.launch(
+                script.toString(), directory, List.of("-dev", "-hcl", config, "-hcl", HTTPS.configure(directory)));
         await().atMost(LIMIT)
                 .ignoreExceptions()
                 .until(() -> agent.get("/v1/catalog/nodes?token=" + ROOT).body().contains("interop"));
@@ -96,21 +101,45 @@ final class SmallHeapTest {
         return response.body();
     }
 
+    /** Uses the HTTPS port for HTTP/2, and the plain port for HTTP/1.1. */
+    private static HttpResponse<String> send(Version version, String method, String path, String body) {
+        URI uri = URI.create((version == Version.HTTP_2 ? HTTPS.url() : agent.url()) + path);
+        HttpRequest request = HttpRequest.newBuilder(uri)
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        try (HttpClient client = HTTPS.newClient(version)) {
+            HttpResponse<String> response = client.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                    .join();
+            assertThat(response.version()).isEqualTo(version);
+            return response;
+        }
+    }
+
     @ParameterizedTest
-    @CsvSource({"/v1/catalog/register, Checks", "/v1/agent/service/register, Checks", "/v1/config, Sources"})
-    void rejectsABodyThatExpandsWhenDecoded(String path, String field) {
-        HttpResponse<String> response = agent.put(path, "{\"" + field + "\":[" + "{},".repeat(2_700_000) + "{}]}");
+    @CsvSource({
+        "HTTP_1_1, /v1/catalog/register, Checks",
+        "HTTP_1_1, /v1/agent/service/register, Checks",
+        "HTTP_1_1, /v1/config, Sources",
+        "HTTP_2, /v1/catalog/register, Checks",
+        "HTTP_2, /v1/agent/service/register, Checks",
+        "HTTP_2, /v1/config, Sources"
+    })
+    void rejectsABodyThatExpandsWhenDecoded(Version version, String path, String field) {
+        HttpResponse<String> response =
+                send(version, "PUT", path, "{\"" + field + "\":[" + "{},".repeat(2_700_000) + "{}]}");
 
         assertThat(response.statusCode()).isEqualTo(413);
         assertThat(response.body()).startsWith("Request too large: decoding it needs more than the limit of ");
     }
 
-    @Test
-    void rejectsAResponseThatExpandsWhenIndented() {
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void rejectsAResponseThatExpandsWhenIndented(Version version) {
         String nested = "{\"a\":".repeat(450) + "[" + "1,".repeat(80_000) + "1]" + "}".repeat(450);
         putAsRoot("/v1/config", "{\"Kind\":\"proxy-defaults\",\"Name\":\"global\",\"Config\":" + nested + "}");
 
-        HttpResponse<String> response = agent.get("/v1/config/proxy-defaults/global?pretty&token=" + ROOT);
+        HttpResponse<String> response =
+                send(version, "GET", "/v1/config/proxy-defaults/global?pretty&token=" + ROOT, "");
 
         assertThat(response.statusCode()).isEqualTo(503);
         assertThat(response.body()).startsWith("Not enough memory for ").contains("7/8 of the agent's heap");
@@ -137,12 +166,16 @@ final class SmallHeapTest {
         }
     }
 
-    @Test
-    void matchesAFilterWithThousandsOfGroups() {
+    @ParameterizedTest
+    @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
+    void matchesAFilterWithThousandsOfGroups(Version version) {
         String filter = "Node matches `" + "(z*)".repeat(8_000) + "interop`";
 
-        HttpResponse<String> response = agent.get(
-                "/v1/catalog/nodes?token=" + ROOT + "&filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8));
+        HttpResponse<String> response = send(
+                version,
+                "GET",
+                "/v1/catalog/nodes?token=" + ROOT + "&filter=" + URLEncoder.encode(filter, StandardCharsets.UTF_8),
+                "");
 
         assertThat(response.body()).contains("\"interop\"");
     }

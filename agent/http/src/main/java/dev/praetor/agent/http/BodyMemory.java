@@ -1,6 +1,7 @@
 package dev.praetor.agent.http;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.memory.Headroom;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
@@ -13,6 +14,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Limits the memory of all requests being received or served. Thread-safe.
+ *
+ * <p>A <em>waiting</em> request is a blocking query, or a response whose reader has stalled. It keeps its memory for
+ * minutes, so a retry does not help the requests that it crowds out. Waiting requests are therefore admitted only while
+ * an eighth of the pool stays free. If large requests or other pools take that room too, small requests overdraw the
+ * {@link HeapPool}.
  */
 final class BodyMemory {
     private static final Logger LOG = LoggerFactory.getLogger("agent.http");
@@ -20,9 +26,12 @@ final class BodyMemory {
     /** A connection's memory is counted in units of this many bytes, so small requests are not counted at all. */
     private static final long STEP = 64 * 1024;
 
+    private static final int SHORT_RESERVE_DIVISOR = 8;
+
     private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final HeapPool budget;
+    private final AtomicLong rejections = new AtomicLong();
     private final AtomicLong loggedAt = new AtomicLong(System.nanoTime() - LOG_INTERVAL_NANOS);
 
     BodyMemory(long limit) {
@@ -47,9 +56,18 @@ final class BodyMemory {
          * the total limit.
          */
         boolean hold(long bytes) {
-            long delta = bytes / STEP * STEP - reserved;
-            if (delta > 0 && !budget.tryReserve(delta)) {
-                logRejection(client);
+            return hold(bytes, bytes);
+        }
+
+        /**
+         * Like {@link #hold(long)}, for a connection with several requests.
+         *
+         * @param item the size of the request or response that grows, which may overdraw the pool if it is small
+         */
+        boolean hold(long bytes, long item) {
+            long delta = growth(bytes);
+            if (delta > 0 && !budget.tryReserve(delta, item)) {
+                rejected(client);
                 return false;
             }
             if (delta < 0) {
@@ -57,6 +75,22 @@ final class BodyMemory {
             }
             reserved += delta;
             return true;
+        }
+
+        /**
+         * Like {@link #hold(long)}, for a share that holds only blocking queries. Unless they are too small to count,
+         * it also fails if they would leave too little room for short requests.
+         */
+        boolean holdWaiting(long bytes) {
+            if (bytes >= STEP && !hasRoomToWait(growth(bytes))) {
+                rejected(client);
+                return false;
+            }
+            return hold(bytes);
+        }
+
+        private long growth(long bytes) {
+            return bytes / STEP * STEP - reserved;
         }
 
         /** Whether the connection holds more than a small request needs. */
@@ -87,7 +121,7 @@ final class BodyMemory {
                 return;
             }
             if (!budget.tryReserve(bytes)) {
-                logRejection(client);
+                rejected(client);
                 throw MemoryLimitException.exhausted(rejection());
             }
             reserved += bytes;
@@ -111,7 +145,19 @@ final class BodyMemory {
         return new Share(client);
     }
 
-    private void logRejection(InetSocketAddress client) {
+    /** Whether waiting requests may hold this many more bytes. */
+    boolean hasRoomToWait(long bytes) {
+        long allowance = budget.allowance();
+        return budget.reserved() + bytes <= allowance - allowance / SHORT_RESERVE_DIVISOR;
+    }
+
+    /** A counter that grows whenever a request or a large response is rejected for lack of memory. */
+    long shortages() {
+        return rejections.get() + Headroom.PROCESS.rejections();
+    }
+
+    private void rejected(InetSocketAddress client) {
+        rejections.incrementAndGet();
         long now = System.nanoTime();
         long before = loggedAt.get();
         if (now - before >= LOG_INTERVAL_NANOS && loggedAt.compareAndSet(before, now)) {
@@ -127,5 +173,12 @@ final class BodyMemory {
     String rejection() {
         return "Too many large requests at once: requests in progress use " + budget.describeLimit()
                 + ". Try again later; " + HeapShare.REMEDY;
+    }
+
+    /** Returns the error message for a rejected blocking query. */
+    String waitingRejection() {
+        return "Too many blocking queries at once: they must leave 1/" + SHORT_RESERVE_DIVISOR
+                + " of the memory for requests free, and the limit is " + budget.describeLimit()
+                + ". Watch fewer keys or services, or try again later; " + HeapShare.REMEDY;
     }
 }

@@ -26,8 +26,8 @@ final class Http2Sender implements BodyStream.Sink {
     private @Nullable BodyStream body;
     private @Nullable Exchange streaming;
     private long unsent;
-    /** Whether data was waiting at the last check for stalls, and the client has not asked for more since. */
-    private boolean waiting;
+    /** The number of checks for stalls that found data waiting, since the client last asked for more. */
+    private int blockedChecks;
 
     /**
      * @param onSent called once the socket has accepted the whole response
@@ -120,7 +120,7 @@ final class Http2Sender implements BodyStream.Sink {
     private void written(long size) {
         boolean wasFull = unsent >= MAX_UNSENT_BYTES;
         unsent -= size;
-        waiting = false;
+        blockedChecks = 0;
         if (wasFull && body != null && isWritable()) {
             // This runs inside Netty's flow controller, which must finish first.
             connection.channel().eventLoop().execute(this::proceed);
@@ -136,16 +136,16 @@ final class Http2Sender implements BodyStream.Sink {
     }
 
     void windowUpdated() {
-        waiting = false;
+        blockedChecks = 0;
     }
 
     /**
-     * Returns whether flow control has held data back since the last call. A full socket is not a stall of this stream;
-     * {@link WriteStallDetector} watches that.
+     * Returns for how many whole intervals between calls flow control has held data back. A full socket is not a stall
+     * of this stream; {@link WriteStallDetector} watches that.
      */
-    boolean isStalled(boolean connectionWindowStalled) {
-        boolean stalled = waiting && (connectionWindowStalled || connection.isWindowClosed(stream));
-        waiting = unsent > 0 && (connectionWindowStalled || connection.isWindowClosed(stream));
-        return stalled;
+    int checkStall(boolean connectionWindowStalled) {
+        boolean blocked = unsent > 0 && (connectionWindowStalled || connection.isWindowClosed(stream));
+        blockedChecks = blocked ? blockedChecks + 1 : 0;
+        return Math.max(0, blockedChecks - 1);
     }
 }

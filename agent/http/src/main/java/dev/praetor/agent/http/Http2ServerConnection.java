@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The limits of HTTP/1.1 assume one request per connection: {@code limits.http_max_conns_per_client} bounds
  * everything that a connection holds without counting it. Here a connection has up to {@link #MAX_STREAMS} requests, so
- * that bound would grow a thousandfold. The invariant is that <em>a connection holds no more uncounted memory than an
- * HTTP/1.1 connection does</em>:
+ * that bound would grow a thousandfold. The invariant is that <em>a connection holds no more uncounted memory than two
+ * HTTP/1.1 connections do</em>, one for its blocking queries and one for its other requests:
  *
  * <ul>
  *   <li>Streams, incomplete header blocks, request bodies and unsent response bodies are charged to
@@ -70,6 +70,11 @@ final class Http2ServerConnection extends Http2EventAdapter implements Http2Gate
     /** Whether the client enlarged the connection's window since the last check for stalls. */
     private boolean windowUpdated;
 
+    /** {@link BodyMemory#shortages} at the last check for stalls, and at the check before it. */
+    private long lastShortages;
+
+    private long earlierShortages;
+
     private boolean flushScheduled;
 
     private Http2ServerConnection(
@@ -80,7 +85,9 @@ final class Http2ServerConnection extends Http2EventAdapter implements Http2Gate
         this.channel = channel;
         this.remote = remote;
         this.timeouts = settings.timeouts();
-        this.memory = new Http2Memory(server.memory().share(remote));
+        this.memory = new Http2Memory(server.memory(), remote);
+        this.lastShortages = server.memory().shortages();
+        this.earlierShortages = lastShortages;
         this.deadlines = new ConnectionDeadlines(channel, timeouts);
         this.handler =
                 ServerHandlerBuilder.newHandler(MAX_STREAMS, (long) settings.maxHeaderBytes() + RequestParser.SLACK);
@@ -147,8 +154,13 @@ final class Http2ServerConnection extends Http2EventAdapter implements Http2Gate
                 !windowUpdated && isWindowClosed(handler.connection().connectionStream());
         headerBlockGrew = false;
         windowUpdated = false;
+        // It takes two checks to see a stall, so look back as far.
+        long shortages = server.memory().shortages();
+        boolean othersRejected = shortages != earlierShortages;
+        earlierShortages = lastShortages;
+        lastShortages = shortages;
         for (Http2ServerStream stream : List.copyOf(streams.values())) {
-            stream.checkStalls(windowStalled);
+            stream.checkStalls(windowStalled, othersRejected);
         }
     }
 

@@ -8,6 +8,7 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ final class Http2ServerStream implements RequestRunner.Transport {
 
     /** Response bodies up to this size are part of {@link #OVERHEAD}. */
     private static final int SMALL_RESPONSE = 1024;
+
+    /** The longest pause between window updates. It lets a client that updates every 8 MiB read at 10 KB/s. */
+    static final Duration MAX_STALL = Duration.ofMinutes(15);
 
     private static final byte[] NO_BYTES = {};
 
@@ -52,8 +56,11 @@ final class Http2ServerStream implements RequestRunner.Transport {
     // What the stream holds until it closes.
     private boolean charged;
     private long heldBytes;
+    /** Replaces {@link #heldBytes} once the request is a blocking query. */
+    private long waitingBytes;
+
     private byte @Nullable [] responseBody;
-    private boolean counted;
+    private @Nullable ClientLimit countedBy;
     private boolean transfer;
     private boolean closed;
 
@@ -118,13 +125,29 @@ final class Http2ServerStream implements RequestRunner.Transport {
     }
 
     private void begin(RequestHead head) {
-        counted = charged && server.streams().acquire(remote);
-        if (counted) {
+        if (charged && server.streams().acquire(remote)) {
+            countedBy = server.streams();
             runner.begin(head);
             return;
         }
         runner.beginAudit(head);
         runner.fail(head, charged ? tooManyStreams() : outOfMemory());
+    }
+
+    @Override
+    public @Nullable Response holdWaiting(long bytes) {
+        if (!server.waitingStreams().acquire(remote)) {
+            return tooManyStreams();
+        }
+        server.streams().release(remote);
+        countedBy = server.waitingStreams();
+        if (!connection.memory().addWaiting(OVERHEAD + bytes)) {
+            return Response.text(503, server.memory().waitingRejection());
+        }
+        waitingBytes = OVERHEAD + bytes;
+        connection.memory().resize(heldBytes, 0);
+        heldBytes = 0;
+        return null;
     }
 
     private Response tooManyStreams() {
@@ -318,18 +341,34 @@ final class Http2ServerStream implements RequestRunner.Transport {
         sender.windowUpdated();
     }
 
-    /** Ends the stream if its client has stopped sending or reading since the last check. */
-    void checkStalls(boolean connectionWindowStalled) {
+    /**
+     * Ends the stream if its client has stopped sending or reading.
+     *
+     * @param othersRejected whether a request has recently been rejected for lack of memory
+     */
+    void checkStalls(boolean connectionWindowStalled, boolean othersRejected) {
         if (!sender.isOpen()) {
             return;
         }
-        if (sender.isStalled(connectionWindowStalled)) {
+        long stalledSeconds = sender.checkStall(connectionWindowStalled) * WriteStallDetector.TIMEOUT_SECONDS;
+        if (stalledSeconds > 0 && !mayStall(stalledSeconds, othersRejected)) {
             reset(Http2Error.CANCEL);
         } else if (collected != null && !dataArrived && connection.memory().isLarge()) {
             hold(0);
             runner.fail(collected.head(), Response.text(408, ReadStallDetector.MESSAGE));
         }
         dataArrived = false;
+    }
+
+    /**
+     * A slow reader looks like one that has stopped, because clients with large windows update them only after reading
+     * megabytes. So a stalled response stays while nobody else needs its memory. Allowing time in proportion to the
+     * bytes sent would instead let a stopped client crowd out others for hours.
+     */
+    private boolean mayStall(long seconds, boolean othersRejected) {
+        return seconds < MAX_STALL.toSeconds()
+                && !othersRejected
+                && connection.memory().retainStalled(responseBody);
     }
 
     private void enter(ConnectionDeadlines.Phase phase) {
@@ -365,11 +404,12 @@ final class Http2ServerStream implements RequestRunner.Transport {
         }
         connection.memory().resize(heldBytes, 0);
         heldBytes = 0;
+        connection.memory().removeWaiting(waitingBytes);
         if (responseBody != null) {
             connection.memory().release(responseBody);
         }
-        if (counted) {
-            server.streams().release(remote);
+        if (countedBy != null) {
+            countedBy.release(remote);
         }
         if (transfer) {
             connection.endTransfer();

@@ -227,6 +227,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Reque
         return memory.hold(bytes);
     }
 
+    @Override
+    public @Nullable Response holdWaiting(long bytes) {
+        return memory.holdWaiting(bytes)
+                ? null
+                : Response.text(503, server.memory().waitingRejection());
+    }
+
     /** Whether a large request is partly received. */
     private boolean awaitsLargeRequest() {
         return memory.isLarge() && runner.running() == null && !sender.isStreaming() && !finished;

@@ -107,4 +107,15 @@ record HttpRequest(
     boolean mayBlock() {
         return parameters.has("index") || parameters.has("hash") || parameters.has("wait");
     }
+
+    /**
+     * Whether the request asks to wait for a change. {@code wait} alone does not, and Go's client can add it to every
+     * request, including heartbeats.
+     */
+    boolean isBlockingQuery() {
+        String index = parameters.text("index");
+        return head.method().equals("GET")
+                && ((!index.isEmpty() && !index.equals("0"))
+                        || !parameters.text("hash").isEmpty());
+    }
 }

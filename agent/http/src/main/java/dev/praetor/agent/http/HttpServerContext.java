@@ -3,12 +3,18 @@ package dev.praetor.agent.http;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.time.Clock;
 
-/** The state shared by all connections of a server. */
+/**
+ * The state shared by all connections of a server.
+ *
+ * @param waitingStreams counts the HTTP/2 streams of blocking queries, apart from the other {@code streams}, so that a
+ *     client's watches cannot lock out its heartbeats
+ */
 record HttpServerContext(
         Dispatcher dispatcher,
         LiveSettings settings,
         ClientLimit connections,
         ClientLimit streams,
+        ClientLimit waitingStreams,
         BodyMemory memory,
         Workers workers,
         RequestAuditor auditor,
@@ -25,6 +31,7 @@ record HttpServerContext(
                 dispatcher,
                 settings,
                 new ClientLimit(() -> settings.get().maxConnectionsPerClient()),
+                new ClientLimit(() -> settings.get().maxStreamsPerClient()),
                 new ClientLimit(() -> settings.get().maxStreamsPerClient()),
                 memory,
                 new Workers(),

@@ -49,6 +49,10 @@ final class RequestRunner {
         /** Sets the memory that the request holds, in bytes. Returns false if that exceeds the limit. */
         boolean hold(long bytes);
 
+        /** Like {@link #hold}, for a blocking query. Returns the rejection, or {@code null} if the query may start. */
+        @Nullable
+        Response holdWaiting(long bytes);
+
         /** Responds to a request whose body is not needed. */
         void respondEarly(RequestHead head, EncodedResponse response);
 
@@ -208,14 +212,20 @@ final class RequestRunner {
 
     private void start(HttpRequest request) {
         headSize = request.headSize();
-        if (!transport.hold(headSize + request.body().length)) {
+        long bytes = headSize + request.body().length;
+        Response rejection = request.isBlockingQuery() ? transport.holdWaiting(bytes) : hold(bytes);
+        if (rejection != null) {
             abortStreamedBody("rejected");
-            fail(request.head(), Response.text(503, server.memory().rejection()));
+            fail(request.head(), rejection);
             return;
         }
         Exchange started = new Exchange(this, loop, server, request);
         exchange = started;
         started.start();
+    }
+
+    private @Nullable Response hold(long bytes) {
+        return transport.hold(bytes) ? null : Response.text(503, server.memory().rejection());
     }
 
     /** Sends the handler's response, unless the request was canceled. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.agent.http.Http2Fixture.Stream;
+import dev.praetor.base.memory.Headroom;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.build.Seed;
@@ -23,6 +25,8 @@ import java.util.Random;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits and deadlines of HTTP/2, frame by frame. {@link HttpVersionsTest} uses a real client. */
 final class Http2ConnectionTest implements RequestAuditor {
@@ -49,6 +53,8 @@ final class Http2ConnectionTest implements RequestAuditor {
                         200, String.valueOf(request.header(request.parameters().text("name"))))));
         routes.put("/v1/length", "").handler(request -> Reply.of(Response.text(200, "" + request.body().length)));
         routes.get("/v1/wait", "").handler(_ -> park());
+        routes.put("/v1/wait", "").handler(_ -> park());
+        routes.get("/v1/huge", "").handler(_ -> Reply.of(new Response(200, null, List.of(), new byte[MEMORY])));
         routes.get("/v1/shared", "").handler(_ -> Reply.of(new Response(200, null, List.of(), SHARED)));
         routes.get("/v1/copy", "").handler(_ -> Reply.of(new Response(200, null, List.of(), SHARED.clone())));
         routes.get("/v1/stream", "")
@@ -241,6 +247,178 @@ final class Http2ConnectionTest implements RequestAuditor {
         assertThat(last.statuses).containsExactly("503");
         assertThat(parked.size()).isBetween(200, MEMORY / 30_000);
         assertThat(connect(WINDOW).get("/v1/header").statuses).containsExactly("200");
+    }
+
+    /** Starts blocking queries on new connections until one is rejected, and returns the last connection. */
+    private Http2Fixture fillWithWatches(String query) {
+        while (true) {
+            Http2Fixture client = connect(WINDOW);
+            for (int i = 0; i < 600; i++) {
+                Stream watch = client.get("/v1/wait?" + query);
+                if (!watch.statuses.isEmpty()) {
+                    assertThat(watch.statuses).containsExactly("503");
+                    assertThat(watch.body)
+                            .startsWith("Too many blocking queries at once")
+                            .contains(MEMORY + " bytes");
+                    return client;
+                }
+            }
+        }
+    }
+
+    /** Takes the free memory, as large uploads on another connection would. */
+    private BodyMemory.Share takeTheRest() {
+        BodyMemory.Share other = memory.share(Http2Fixture.CLIENT);
+        long bytes = MEMORY;
+        while (!other.hold(bytes, MEMORY)) {
+            bytes -= 1 << 16;
+        }
+        return other;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"index=7", "hash=abc"})
+    void watchesLeaveRoomForShortRequests(String query) {
+        Http2Fixture client = fillWithWatches(query);
+        int watches = parked.size();
+        assertThat(watches).isBetween(1500, MEMORY / Http2ServerStream.OVERHEAD * 7 / 8);
+
+        Stream upload = client.put("/v1/length").data(MAX_BODY, false);
+        assertThat(upload.statuses).isEmpty();
+        upload.cancel();
+        for (int i = 0; i < 100; i++) {
+            assertThat(client.get("/v1/wait?index=0&wait=10s").statuses).isEmpty();
+            assertThat(client.send(fields("PUT", "/v1/wait?wait=10s"), true).statuses)
+                    .isEmpty();
+        }
+        assertThat(parked).hasSize(watches + 200);
+        assertThat(connect(WINDOW).get("/v1/wait?" + query).statuses)
+                .as("another program's only watch")
+                .isEmpty();
+
+        for (PendingReply<Response> reply : parked) {
+            reply.succeed(Responses.TRUE);
+            connections.forEach(Http2Fixture::exchange);
+        }
+        for (int i = 0; i < 100; i++) {
+            assertThat(client.get("/v1/wait?" + query).statuses).isEmpty();
+        }
+    }
+
+    @Test
+    void smallRequestsOverdrawAFullPoolUpToALimit() {
+        Http2Fixture client = fillWithWatches("index=7");
+        BodyMemory.Share other = takeTheRest();
+        int watches = parked.size();
+
+        assertThat(client.put("/v1/length").data(100_000, true).statuses).containsExactly("503");
+        Stream last;
+        do {
+            last = client.get("/v1/wait");
+        } while (last.statuses.isEmpty());
+        assertThat(last.body).startsWith("Too many large requests at once");
+        assertThat(parked.size() - watches).isBetween(60, 80);
+        other.hold(0);
+    }
+
+    @Test
+    void watchesDoNotCountAgainstTheClientsLimitForOtherRequests() {
+        server = server(HttpTimeouts.NONE, 2);
+        Http2Fixture client = connect(WINDOW);
+        Stream first = client.get("/v1/wait?index=7");
+        client.get("/v1/wait?index=7");
+        assertThat(client.get("/v1/wait?index=7").statuses).containsExactly("429");
+        assertThat(client.get("/v1/header").statuses).containsExactly("200");
+
+        first.cancel();
+        assertThat(client.get("/v1/wait?index=7").statuses).isEmpty();
+        assertThat(client.get("/v1/wait").statuses).isEmpty();
+        assertThat(client.get("/v1/wait").statuses).isEmpty();
+        assertThat(client.get("/v1/header").statuses).containsExactly("429");
+    }
+
+    @Test
+    void aReaderMayPauseForMinutesBetweenWindowUpdates() {
+        Http2Fixture client = connect(WINDOW);
+        Stream download = client.get("/v1/copy");
+        Stream snapshot = client.get("/v1/stream");
+        outputs.getFirst().offer(new byte[SHARED.length]);
+        outputs.getFirst().end();
+        for (int i = 0; i < 2; i++) {
+            client.advance(14 * 60);
+            download.allow(SHARED.length / 2);
+            snapshot.allow(SHARED.length / 2);
+        }
+        for (Stream each : List.of(download, snapshot)) {
+            assertThat(each.reset).isNull();
+            assertThat(each.body.length()).isEqualTo(SHARED.length);
+            assertThat(each.ended).isTrue();
+        }
+    }
+
+    @Test
+    void aStalledReaderIsResetAfterFifteenMinutesHoweverMuchItHasRead() {
+        Http2Fixture client = connect(SHARED.length - 1);
+        Stream stalled = client.get("/v1/copy");
+        client.advance(15 * 60);
+        assertThat(stalled.reset).isNull();
+        client.advance(30);
+        assertThat(stalled.reset).isEqualTo(Http2Error.CANCEL);
+    }
+
+    @Test
+    void aStalledReaderGivesWayToARejectedRequest() {
+        Http2Fixture client = connect(WINDOW);
+        Stream stalled = client.get("/v1/copy");
+        client.advance(120);
+        BodyMemory.Share other = memory.share(Http2Fixture.CLIENT);
+        assertThat(other.hold(MEMORY / 4 * 3)).isFalse();
+
+        client.advance(30);
+        assertThat(stalled.reset).isEqualTo(Http2Error.CANCEL);
+        assertThat(other.hold(MEMORY / 4 * 3)).isTrue();
+        other.hold(0);
+
+        client.advance(30);
+        Stream later = client.get("/v1/copy");
+        client.advance(120);
+        assertThat(later.reset).as("the shortage is over").isNull();
+    }
+
+    @Test
+    void aStalledReaderGivesWayToAResponseThatDoesNotFitInTheHeap() {
+        Http2Fixture client = connect(WINDOW);
+        Stream stalled = client.get("/v1/copy");
+        client.advance(120);
+        assertThatThrownBy(() -> Headroom.PROCESS.require(Integer.MAX_VALUE, "the response"))
+                .isInstanceOf(MemoryLimitException.class);
+
+        client.advance(30);
+        assertThat(stalled.reset).isEqualTo(Http2Error.CANCEL);
+    }
+
+    @Test
+    void aStalledReaderGivesWayBeforeThePoolIsFull() {
+        Http2Fixture client = connect(WINDOW);
+        Stream stalled = client.get("/v1/copy");
+        client.advance(120);
+        BodyMemory.Share other = memory.share(Http2Fixture.CLIENT);
+        assertThat(other.hold(MEMORY / 2)).isTrue();
+
+        client.advance(30);
+        assertThat(stalled.reset).isEqualTo(Http2Error.CANCEL);
+        other.hold(0);
+    }
+
+    @Test
+    void stalledResponsesOfAllConnectionsMustFitInThePool() {
+        List<Stream> streams = new ArrayList<>();
+        for (String path : List.of("huge", "copy", "copy", "copy")) {
+            streams.add(connect(WINDOW).get("/v1/" + path));
+        }
+        connections.forEach(each -> each.advance(60));
+        assertThat(streams.stream().map(each -> each.reset == Http2Error.CANCEL))
+                .containsExactly(true, false, false, true);
     }
 
     @Test
