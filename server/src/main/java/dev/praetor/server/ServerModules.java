@@ -106,7 +106,12 @@ final class ServerModules {
                 new PraetorModule(tools.clock(), tools.timers(), raftDirectory, agentless, probes::serverOf),
                 new QueryModule(),
                 new RecoveryModule(
-                        raftDirectory, backups, clusterSettings, replicas::report, extensions.relay() != null),
+                        raftDirectory,
+                        backups,
+                        clusterSettings,
+                        replicas::report,
+                        history.journalService(),
+                        extensions.relay() != null),
                 replicas,
                 new SidecarModule(),
                 gateways,

@@ -126,6 +126,44 @@ final class SingleServerDoctorTest {
     }
 
     @Test
+    @Cures(Problem.HISTORY_DOMINATED)
+    void history() throws Exception {
+        try (Node server = server().configure("history", "history { max_bytes = 1048576 }")
+                .configure("acl", """
+                    acl { enabled = true, default_policy = "deny", tokens { initial_management = "root" } }
+                    """)
+                .useToken("root")
+                .start()) {
+            Doctor doctor = server.doctor();
+            doctor.prepare("acl", "policy", "create", "-name=operator", "-rules=operator = \"read\"");
+            doctor.prepare("acl", "token", "create", "-policy-name=operator", "-secret=" + NARROW);
+            doctor.prepare("kv", "put", "app/timeout", "30");
+            String good = doctor.prepare("history", "-name=app/timeout").split(" ", 2)[0];
+            doctor.prepare("kv", "put", "app/timeout", "0");
+            for (int write = 0; write < 60; write++) {
+                doctor.prepare("kv", "put", "terraform/state", write + "x".repeat(20_000));
+            }
+            eventually(() -> assertThat(doctor.run("kv", "get", "-at=" + good, "terraform/state")
+                            .output())
+                    .contains("busy key"));
+            assertThat(doctor.prepare("kv", "get", "-at=" + good, "app/timeout"))
+                    .isEqualTo("30");
+
+            Fix busy = doctor.finds(Problem.HISTORY_DOMINATED, "add \"terraform/state\" to history.exclude_prefixes");
+            assertThat(busy.message()).endsWith("comes from the key \"terraform/state\"");
+            assertThat(server.doctor(NARROW)
+                            .finds(Problem.HISTORY_DOMINATED, "a token that may list all keys")
+                            .message())
+                    .doesNotContain("terraform");
+
+            server.configure(
+                    "exclude", "history { exclude_prefixes = [\"vault/\", \"_rexec/\", \"terraform/state\"] }");
+            busy.run();
+            busy.clears();
+        }
+    }
+
+    @Test
     @Cures({
         Problem.NO_BACKUP,
         Problem.BACKUP_OVERDUE,

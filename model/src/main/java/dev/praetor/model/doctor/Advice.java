@@ -58,6 +58,12 @@ public record Advice(Situation situation) {
                 restart("Upgrade to Java " + JavaRuntime.MINIMUM + " or later, or to a package that includes it");
             case CLIENT_JVM_OPTIONS -> restart("Start the agent with the -server flag");
             case STORE_FILLING, STORE_FULL -> makeRoom(names);
+            case HISTORY_DOMINATED ->
+                subjects.isEmpty()
+                        ? "Repeat this check with a token that may list all keys"
+                        : write("If you do not need that history, add " + names + " to history.exclude_prefixes on a"
+                                + " server, keeping the current prefixes, and run there: praetor reload. Otherwise,"
+                                + " raise history.max_bytes");
 
             case HEARTBEATS_FAILING ->
                 "If a server rejected them, correct the cause that it names. Otherwise, start the servers, and check"

@@ -31,6 +31,7 @@ public record Finding(
             "clock",
             "disk",
             "store",
+            "history",
             "replicas",
             "gc",
             "runtime",

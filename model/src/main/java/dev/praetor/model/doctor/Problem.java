@@ -85,6 +85,8 @@ public enum Problem {
     DNS_USES_LAST_RESULTS("dns", "warn"),
     DNS_WITHOUT_TOKEN("dns", "warn"),
     DNS_MISSES_AGENTLESS("dns", "warn"),
+    /** The quoted key or prefix, if the caller may see it. */
+    HISTORY_DOMINATED("history", "warn"),
     BACKUP_SERVER_UNREADY("backup", "warn"),
     BACKUP_OVERDUE("backup", "warn"),
     NO_BACKUP("backup", "warn");

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param floor the peer has every record above this index
  * @param floorMillis the peer has every record after this time
  * @param excluded the key prefixes for which the peer's records are incomplete
+ * @param evicted the keys whose records are incomplete up to a higher index than the floor
  */
 @GoStruct("JournalCopy")
 public record JournalCopy(
@@ -19,4 +20,5 @@ public record JournalCopy(
         String next,
         @Unsigned long floor,
         long floorMillis,
-        @Nullable List<String> excluded) {}
+        @Nullable List<String> excluded,
+        @Nullable List<EvictedKey> evicted) {}

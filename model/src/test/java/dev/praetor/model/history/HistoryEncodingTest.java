@@ -54,7 +54,13 @@ class HistoryEncodingTest {
 
     @Test
     void aDamagedPageFailsOnlyWithADecodingError() {
-        JournalCopy page = new JournalCopy(List.of(RECORD, RECORD.erased()), "57.AGE", 1, 2, List.of("vault/"));
+        JournalCopy page = new JournalCopy(
+                List.of(RECORD, RECORD.erased()),
+                "57.AGE",
+                1,
+                2,
+                List.of("vault/"),
+                List.of(new EvictedKey(Bytes.of("busy"), 3, 4)));
         byte[] encoded = MsgpackWriter.encode(page, JournalCopyCodec.INSTANCE);
         assertThat(MsgpackReader.decode(encoded, JournalCopyCodec.INSTANCE)).isEqualTo(page);
         Random random = new Random(Seed.VALUE);

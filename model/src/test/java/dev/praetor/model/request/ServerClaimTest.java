@@ -10,15 +10,15 @@ import org.junit.jupiter.api.Test;
 
 class ServerClaimTest {
 
-    private final ServerClaim claim = new JournalCopyRequest("s1", "hidden", 0, 9, 5, "");
+    private final ServerClaim claim = new JournalCopyRequest("s1", "hidden", 0, 9, 5, "", true);
 
     @Test
     void matchesOnlyTheSameSecretAndFields() {
-        assertThat(claim.matches(new JournalCopyRequest("s1", "hidden", 0, 9, 5, "")))
+        assertThat(claim.matches(new JournalCopyRequest("s1", "hidden", 0, 9, 5, "", true)))
                 .isTrue();
-        assertThat(claim.matches(new JournalCopyRequest("s1", "other", 0, 9, 5, "")))
+        assertThat(claim.matches(new JournalCopyRequest("s1", "other", 0, 9, 5, "", true)))
                 .isFalse();
-        assertThat(claim.matches(new JournalCopyRequest("s1", "hidden", 1, 9, 5, "")))
+        assertThat(claim.matches(new JournalCopyRequest("s1", "hidden", 1, 9, 5, "", true)))
                 .isFalse();
         assertThat(claim.matches(new ReportSession("s1", "hidden"))).isFalse();
         assertThat(claim.matches(null)).isFalse();

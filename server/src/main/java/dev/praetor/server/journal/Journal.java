@@ -16,7 +16,6 @@ import dev.praetor.state.command.Stamp;
 import dev.praetor.state.modules.StateModules;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * One server's history journal. The apply thread appends to it, and any thread reads it through a {@link JournalView}.
  *
  * <p>The journal never fails a write or a start. If its disk fails or holds damaged files, it continues in a small store
- * in memory, with the newest records that are still readable; {@link Maintenance} later moves it back to disk and has the
- * lost records copied from a peer. Thread-safe. The lock is not held during callbacks.
+ * in memory ({@link JournalStorage}); {@link Maintenance} later moves it back to disk and has the lost records copied
+ * from a peer. Thread-safe. The lock is not held during callbacks.
  */
 public final class Journal implements CommitListener {
 
@@ -45,15 +44,11 @@ public final class Journal implements CommitListener {
     private final Followers followers = new Followers();
 
     @GuardedBy("this")
-    private JournalWriter writer;
+    private final JournalStorage storage;
 
     /** The prefixes that were last passed to the manifest. */
     @GuardedBy("this")
     private @Nullable List<String> excluded;
-
-    /** A store on disk that has failed and must be closed. */
-    @GuardedBy("this")
-    private @Nullable SegmentStore abandoned;
 
     private volatile StateSnapshot state = StateModules.SCHEMA.emptyState();
     private volatile @Unsigned long lastRecord;
@@ -81,41 +76,19 @@ public final class Journal implements CommitListener {
         this.clock = clock;
         clockSteps = new StepDetector(clock);
         progressNanos = clock.nanoTime();
-        writer = open();
-        writer.manifest.steps.addIfFell(
-                writer.lastRecord, writer.manifest.millis, Long.MAX_VALUE, clockSteps.wallMillis());
+        storage = new JournalStorage(settings, directory);
+        writer().manifest
+                .steps
+                .addIfFell(writer().lastRecord, writer().manifest.millis, Long.MAX_VALUE, clockSteps.wallMillis());
         exclusions = new Exclusions(settings.excludePrefixes());
         excludeUnlessReplaying(0);
-        lastRecord = writer.lastRecord;
-        latestMillis = writer.manifest.millis;
+        lastRecord = writer().lastRecord;
+        latestMillis = writer().manifest.millis;
     }
 
     @GuardedBy("this")
-    private JournalWriter open() {
-        JournalDirectory disk = directory;
-        if (disk != null) {
-            RocksStore store = null;
-            try {
-                if (settings.enabled()) {
-                    store = disk.open();
-                    return newWriter(store, Objects.requireNonNullElseGet(store.manifest(), Manifest::new));
-                }
-                disk.clear();
-            } catch (StoreException failure) {
-                warn(failure);
-                abandoned = store;
-            }
-        }
-        return newWriter(new MemoryStore(), new Manifest());
-    }
-
-    private JournalWriter newWriter(SegmentStore store, Manifest manifest) {
-        boolean fallback = directory != null && store instanceof MemoryStore;
-        return new JournalWriter(
-                store,
-                manifest,
-                fallback ? Math.min(settings.maxBytes(), JournalWriter.MIN_BYTES) : settings.maxBytes(),
-                settings.maxAge());
+    private JournalWriter writer() {
+        return storage.writer();
     }
 
     @Override
@@ -126,7 +99,7 @@ public final class Journal implements CommitListener {
             for (CommandChanges command : changes.commands()) {
                 if (isNew(command.index(), command.command(), previous)) {
                     exclude();
-                    writer.record(command, clock);
+                    writer().record(command, clock);
                     epoch += command.command().request() instanceof EraseRequest ? 1 : 0;
                 }
                 exclusions.follow(command);
@@ -141,7 +114,7 @@ public final class Journal implements CommitListener {
         advance(snapshot, () -> {
             exclusions.follow(snapshot);
             if (isNew(snapshot.index(), command, state.index())) {
-                writer.recordRestore(state.index(), snapshot.index(), command, clock);
+                writer().recordRestore(state.index(), snapshot.index(), command, clock);
             }
         });
     }
@@ -159,7 +132,7 @@ public final class Journal implements CommitListener {
         advance(snapshot, () -> {
             exclusions.follow(snapshot);
             boolean installed = onMaintenanceNeeded != null && snapshot.index() != state.index();
-            if (installed || snapshot.index() > writer.manifest.head) {
+            if (installed || snapshot.index() > writer().manifest.head) {
                 restart(snapshot.index());
             }
         });
@@ -171,11 +144,11 @@ public final class Journal implements CommitListener {
      */
     @GuardedBy("this")
     private boolean isNew(@Unsigned long index, Command command, @Unsigned long previous) {
-        if (index > writer.manifest.head) {
+        if (index > writer().manifest.head) {
             return true;
         }
         Stamp stamp = command.stamp();
-        if (stamp == null || stamp.millis() <= writer.manifest.maxMillis) {
+        if (stamp == null || stamp.millis() <= writer().manifest.maxMillis) {
             return false;
         }
         LOG.atWarn()
@@ -194,7 +167,7 @@ public final class Journal implements CommitListener {
     /** Skips a replay, whose outdated prefixes would erase records that were written after their exclusion ended. */
     @GuardedBy("this")
     private void excludeUnlessReplaying(@Unsigned long index) {
-        if (index >= writer.manifest.head) {
+        if (index >= writer().manifest.head) {
             exclude();
         }
     }
@@ -204,7 +177,7 @@ public final class Journal implements CommitListener {
         List<String> prefixes = exclusions.current();
         if (!prefixes.equals(excluded)) {
             excluded = prefixes;
-            epoch += writer.manifest.exclude(prefixes) ? 1 : 0;
+            epoch += writer().manifest.exclude(prefixes) ? 1 : 0;
         }
     }
 
@@ -212,7 +185,7 @@ public final class Journal implements CommitListener {
     private void restart(@Unsigned long index) {
         epoch++;
         noteProgress();
-        writer.restart(index, clock.wallMillis());
+        writer().restart(index, clock.wallMillis());
     }
 
     private void advance(StateSnapshot snapshot, Runnable recording) {
@@ -223,12 +196,12 @@ public final class Journal implements CommitListener {
             if (settings.enabled()) {
                 record(snapshot.index(), recording);
             }
-            writer.manifest.head = Math.max(writer.manifest.head, snapshot.index());
+            writer().manifest.head = Math.max(writer().manifest.head, snapshot.index());
             excludeUnlessReplaying(snapshot.index());
-            latestMillis = writer.manifest.millis;
-            lastRecord = settings.enabled() ? writer.lastRecord : snapshot.index();
+            latestMillis = writer().manifest.millis;
+            lastRecord = settings.enabled() ? writer().lastRecord : snapshot.index();
             state = snapshot;
-            needsMaintenance = epoch != epochBefore;
+            needsMaintenance = epoch != epochBefore || writer().needsEviction();
         }
         if (needsMaintenance) {
             requestMaintenance();
@@ -242,8 +215,8 @@ public final class Journal implements CommitListener {
         long step = clockSteps.poll();
         if (step != 0) {
             long now = clockSteps.wallMillis();
-            writer.manifest.steps.add(new ClockSteps.Step(writer.lastRecord, now - step, now));
-            writer.manifest.millis = Math.min(writer.manifest.millis, now);
+            writer().manifest.steps.add(new ClockSteps.Step(writer().lastRecord, now - step, now));
+            writer().manifest.millis = Math.min(writer().manifest.millis, now);
         }
     }
 
@@ -263,49 +236,18 @@ public final class Journal implements CommitListener {
     @GuardedBy("this")
     private boolean fallBack(@Unsigned long index, Throwable failure) {
         epoch++;
-        if (!(writer.store instanceof MemoryStore)) {
-            abandoned = writer.store;
-            if (failure instanceof StoreException && salvage()) {
-                LOG.atWarn()
-                        .addKeyValue("path", directory)
-                        .addKeyValue("error", failure.getMessage())
-                        .log("the history journal's disk failed; keeping the newest records in memory");
-                return true;
-            }
+        boolean kept = storage.fallBack(index, clock.wallMillis(), failure);
+        if (!kept) {
+            lastRecord = index;
         }
-        warn(failure);
-        Manifest manifest = writer.manifest.copy();
-        manifest.restart(index, clock.wallMillis());
-        writer = newWriter(new MemoryStore(), manifest);
-        lastRecord = index;
-        return false;
-    }
-
-    @GuardedBy("this")
-    private boolean salvage() {
-        JournalWriter inMemory = newWriter(new MemoryStore(), writer.manifest.copy());
-        try {
-            inMemory.salvage(writer.store);
-        } catch (RuntimeException unreadable) {
-            return false;
-        }
-        writer = inMemory;
-        return true;
-    }
-
-    private void warn(Throwable failure) {
-        LOG.atWarn()
-                .addKeyValue("path", directory)
-                .addKeyValue("error", failure instanceof StoreException ? failure.getMessage() : failure.toString())
-                .log("discarding the history journal; older records will be copied from another server if one has"
-                        + " them");
+        return kept;
     }
 
     /** Gives up a store that failed, unless that has happened already. */
     @SuppressWarnings("ReferenceEquality") // stores have identity
     void failed(SegmentStore store, StoreException failure) {
         synchronized (this) {
-            if (writer.store != store || closed) {
+            if (writer().store != store || closed) {
                 return;
             }
             fallBack(state.index(), failure);
@@ -359,16 +301,26 @@ public final class Journal implements CommitListener {
         if (Section.ALL.stream().noneMatch(this::isIncomplete)) {
             noteProgress();
         }
-        Manifest manifest = writer.manifest.copy();
+        Manifest manifest = writer().manifest.copy();
         if (!settings.enabled()) {
             manifest.restart(state.index(), Long.MAX_VALUE);
         }
-        SegmentStore store = writer.store;
+        SegmentStore store = writer().store;
         return new JournalView(
                 state, manifest, store, clockSteps.wallMillis(), settings.enabled(), new JournalView.Source() {
                     @Override
                     public @Unsigned long floor(Section section) {
                         return currentFloor(section);
+                    }
+
+                    @Override
+                    public Evictions evictions() {
+                        return currentEvictions();
+                    }
+
+                    @Override
+                    public @Nullable List<Segment> segmentsAfterRemovalOf(Segment segment) {
+                        return Journal.this.segmentsAfterRemovalOf(store, segment);
                     }
 
                     @Override
@@ -386,12 +338,27 @@ public final class Journal implements CommitListener {
     }
 
     private synchronized @Unsigned long currentFloor(Section section) {
-        return writer.manifest.section(section).floor;
+        return writer().manifest.section(section).floor;
+    }
+
+    private synchronized Evictions currentEvictions() {
+        return writer().manifest.section(Section.KEYS).evictions;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // stores have identity
+    private synchronized @Nullable List<Segment> segmentsAfterRemovalOf(SegmentStore store, Segment segment) {
+        List<Segment> segments = writer().manifest.section(Section.KEYS).segments;
+        if (segments.stream().anyMatch(each -> each.id() == segment.id())) {
+            return null;
+        }
+        if (writer().store != store) {
+            throw new StoreException("the store was replaced", null);
+        }
+        return List.copyOf(segments);
     }
 
     private synchronized boolean isIncomplete(Section section) {
-        return writer.manifest.section(section).incomplete
-                || (directory != null && writer.store instanceof MemoryStore);
+        return writer().manifest.section(section).incomplete || storage.isFallback();
     }
 
     void noteProgress() {
@@ -400,7 +367,7 @@ public final class Journal implements CommitListener {
 
     /** Whether the disk has room for more of a section's older records. */
     synchronized boolean acceptsCopy(Section section) {
-        return !writer.lowDisk || writer.manifest.section(section).bytes() < JournalWriter.MIN_BYTES;
+        return !writer().lowDisk || writer().manifest.section(section).bytes() < JournalWriter.MIN_BYTES;
     }
 
     /** Called once Raft has started. The listener must not block. */
@@ -411,11 +378,16 @@ public final class Journal implements CommitListener {
 
     /** Whether the start left work that should not wait for the first periodic round. */
     synchronized boolean needsMaintenance() {
-        return epoch != 0 || (directory != null && writer.store instanceof MemoryStore);
+        return epoch != 0 || storage.isFallback() || writer().needsEviction();
     }
 
     synchronized SegmentStore store() {
-        return writer.store;
+        return writer().store;
+    }
+
+    /** Returns a copy of the section of keys as it is stored, which a view may show only part of. */
+    synchronized SectionLog keys() {
+        return writer().manifest.section(Section.KEYS).copy();
     }
 
     synchronized long epoch() {
@@ -430,10 +402,10 @@ public final class Journal implements CommitListener {
             if (closed) {
                 return;
             }
-            store = writer.store;
+            store = writer().store;
             try {
-                change.accept(writer);
-                latestMillis = writer.manifest.millis;
+                change.accept(writer());
+                latestMillis = writer().manifest.millis;
                 return;
             } catch (StoreException cause) {
                 failure = cause;
@@ -460,9 +432,7 @@ public final class Journal implements CommitListener {
 
     /** Returns a failed store that the caller must close, or null. */
     synchronized @Nullable SegmentStore takeAbandoned() {
-        SegmentStore store = abandoned;
-        abandoned = null;
-        return store;
+        return storage.takeAbandoned();
     }
 
     /**
@@ -471,22 +441,8 @@ public final class Journal implements CommitListener {
      * @throws StoreException if that fails, in which case nothing has changed
      */
     synchronized void moveTo(SegmentStore target) {
-        Manifest manifest = writer.manifest.copy();
-        for (Section section : Section.ALL) {
-            SectionLog log = manifest.section(section);
-            log.forgetHidden();
-            for (Segment segment : log.segments) {
-                writer.store.scan(segment.id(), List.of(), Range.of(log.floor, manifest.head, false), record -> {
-                    target.add(segment.id(), List.of(record));
-                    return true;
-                });
-            }
-            // A peer may have the records that did not fit in memory.
-            log.incomplete = log.floor != 0;
-        }
-        target.save(manifest);
+        storage.moveTo(target);
         epoch++;
-        writer = newWriter(target, manifest);
     }
 
     /** Saves and closes the journal. Idempotent. */

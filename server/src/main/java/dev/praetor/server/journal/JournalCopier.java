@@ -5,6 +5,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.history.EvictedKey;
 import dev.praetor.model.history.JournalCopy;
 import dev.praetor.model.history.JournalCopyRequest;
 import dev.praetor.protocol.RpcException;
@@ -61,7 +62,9 @@ public final class JournalCopier {
 
     /** Whether this server sent the request and awaits the response. */
     public boolean isPending(JournalCopyRequest request) {
-        return request.matches(pending);
+        JournalCopyRequest sent = pending;
+        // A peer before 0.6.0 sends the request back without the field that it does not know.
+        return sent != null && (request.matches(sent) || request.matches(sent.withoutEvictions()));
     }
 
     /**
@@ -87,25 +90,32 @@ public final class JournalCopier {
             throw new RpcException("this server has not reached index " + request.applied() + " yet");
         }
         Section section = Section.ALL.get(request.section());
-        SectionLog log = view.manifest().section(section);
-        Range range = Range.of(0, request.through(), true);
+        SectionLog stored = view.manifest().section(section);
+        SectionLog log = request.acceptsEvictions() ? stored : stored.withoutEvictions();
+        Range range = Range.of(log.floor, request.through(), true);
         PageBuilder builder = new PageBuilder(Integer.MAX_VALUE, PAGE_BYTES);
         view.scan(
                 section,
                 Selection.ALL,
                 request.after().isEmpty() ? range : range.resumeAfter(Position.parse(request.after())),
                 builder::offer);
+        boolean olderKeys = section == Section.KEYS && log.floor < request.through();
+        List<EvictedKey> evicted =
+                olderKeys ? view.evictions().from(log.floor + 1).all() : List.of();
+        if (!request.acceptsEvictions() && !evicted.isEmpty()) {
+            throw new RpcException("records were evicted while this page was read");
+        }
         view.requireRecords(log.floor, List.of(section));
         JournalView.Page page = builder.build();
         Position next = page.next();
-        List<Bytes> excluded =
-                section == Section.KEYS && log.floor < request.through() ? view.excludedAfter(log.floor) : List.of();
+        List<Bytes> excluded = olderKeys ? view.excludedAfter(log.floor) : List.of();
         return new JournalCopy(
                 page.records(),
                 next == null ? "" : next.cursor(),
                 log.floor,
                 log.floorMillis,
-                excluded.stream().map(Bytes::utf8).toList());
+                excluded.stream().map(Bytes::utf8).toList(),
+                evicted);
     }
 
     /** One pass over the sections and peers. Its steps run one at a time on the executor. */
@@ -137,7 +147,8 @@ public final class JournalCopier {
                                     section.number(),
                                     view.index(),
                                     log.floor,
-                                    log.copied));
+                                    log.copied,
+                                    true));
                     return;
                 }
                 // Right after a snapshot is installed, Raft does not know its peers yet.

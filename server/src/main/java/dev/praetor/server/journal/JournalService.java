@@ -1,6 +1,6 @@
 package dev.praetor.server.journal;
 
-import dev.praetor.base.task.Tasks;
+import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
@@ -9,6 +9,7 @@ import dev.praetor.protocol.settings.HistorySettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,10 @@ public final class JournalService implements AutoCloseable {
     private final Maintenance maintenance;
     private final Timers timers;
     private final Executor executor;
+
+    /** A full journal requests rounds constantly, and one that waited for another would block a second thread. */
+    private final Executor rounds;
+
     private final AtomicBoolean queued = new AtomicBoolean();
 
     private volatile @Nullable JournalCopier copier;
@@ -56,12 +61,24 @@ public final class JournalService implements AutoCloseable {
         this.settings = settings;
         this.timers = timers;
         this.executor = executor;
+        rounds = SerialExecutor.draining("history_maintenance", executor);
         journal = new Journal(settings, directory, clock);
         maintenance = new Maintenance(journal, settings, directory, expiry);
     }
 
     public Journal journal() {
         return journal;
+    }
+
+    /** Returns the key or prefix that dominates the history of keys, if that is nearly full. Does not block. */
+    public Optional<HeavyKeys> heavyKeys() {
+        Manifest manifest = journal.view().manifest();
+        if (manifest.section(Section.KEYS).bytes() < settings.maxBytes() - settings.maxBytes() / 8) {
+            return Optional.empty();
+        }
+        return HeavyKeys.of(maintenance.samples().stream()
+                .filter(sample -> !manifest.isExcluded(sample.name(), Long.MAX_VALUE))
+                .toList());
     }
 
     /** Hides the records up to an index, as if they had never existed. For test servers, whose clock is also reset. */
@@ -99,13 +116,13 @@ public final class JournalService implements AutoCloseable {
         if (closed || !queued.compareAndSet(false, true)) {
             return;
         }
-        executor.execute(() -> Tasks.run("history_maintenance", () -> {
+        rounds.execute(() -> {
             queued.set(false);
             maintenance.run();
             if (!closed) {
                 Objects.requireNonNull(copier).run();
             }
-        }));
+        });
     }
 
     /** Saves and closes the journal. Call it after the last commit. Idempotent. */

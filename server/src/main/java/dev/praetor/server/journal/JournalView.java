@@ -2,6 +2,7 @@ package dev.praetor.server.journal;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.history.EvictedKey;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.Point;
@@ -11,7 +12,6 @@ import dev.praetor.state.history.Rewind;
 import dev.praetor.state.history.Subjects;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +40,16 @@ public final class JournalView {
         @Unsigned
         long floor(Section section);
 
+        Evictions evictions();
+
+        /**
+         * Returns the current segments of keys if one is no longer among them, and otherwise null.
+         *
+         * @throws StoreException if they are in another store than the view's
+         */
+        @Nullable
+        List<Segment> segmentsAfterRemovalOf(Segment segment);
+
         /** Whether records below the floor may still arrive from a peer. */
         boolean expectsCopy(Section section);
 
@@ -56,7 +66,7 @@ public final class JournalView {
 
     private final StateSnapshot state;
     private final Manifest manifest;
-    private final SegmentStore store;
+    private final StoredRecords stored;
     private final long nowMillis;
     private final boolean enabled;
     private final Source source;
@@ -70,7 +80,7 @@ public final class JournalView {
             Source source) {
         this.state = state;
         this.manifest = manifest;
-        this.store = store;
+        stored = new StoredRecords(manifest, store, source);
         this.nowMillis = nowMillis;
         this.enabled = enabled;
         this.source = source;
@@ -137,7 +147,7 @@ public final class JournalView {
                 }
                 continue;
             }
-            HistoryRecord last = lastUntil(section, millis, bounds.high());
+            HistoryRecord last = stored.lastUntil(section, millis, bounds.high());
             index = Math.max(index, last == null ? log.floor : last.index());
         }
         requireRecords(index, sections);
@@ -178,37 +188,10 @@ public final class JournalView {
     HistoryRecord lastExpired(Section section, long cutoff) {
         for (Segment segment : manifest.section(section).segments) {
             if (segment.lastMillis() > cutoff && segment.firstMillis() <= nowMillis) {
-                return lastUntil(section, cutoff, segment.lastIndex());
+                return stored.lastUntil(section, cutoff, segment.lastIndex());
             }
         }
-        return lastUntil(section, cutoff, Long.MAX_VALUE);
-    }
-
-    /** Returns the last visible record of a section with at most the given time and index, or null. */
-    private @Nullable HistoryRecord lastUntil(Section section, long millis, @Unsigned long through) {
-        HistoryRecord found = null;
-        @Unsigned long low = manifest.section(section).floor;
-        @Unsigned long high = low;
-        for (Segment segment : manifest.section(section).segments) {
-            if (segment.firstMillis() <= millis && segment.firstIndex() <= through) {
-                boolean whole = segment.lastMillis() <= millis && segment.lastIndex() <= through;
-                low = Math.max(low, (whole ? segment.lastIndex() : segment.firstIndex()) - 1);
-                high = Math.min(segment.lastIndex(), through);
-            }
-        }
-        // The result is the record found so far, or has an index above low and at most high.
-        while (low < high) {
-            @Unsigned long middle = (low + high) >>> 1;
-            List<HistoryRecord> first = new ArrayList<>(1);
-            scanStored(section, List.of(), Range.of(middle, high, false), record -> !first.add(record));
-            if (first.isEmpty() || first.getFirst().millis() > millis) {
-                high = middle;
-            } else {
-                found = first.getFirst();
-                low = found.index();
-            }
-        }
-        return found;
+        return stored.lastUntil(section, cutoff, Long.MAX_VALUE);
     }
 
     /** Returns the lowest index after which the sections are complete. */
@@ -274,6 +257,41 @@ public final class JournalView {
         if (index < oldest) {
             throw HistoryException.gone(oldest, "the key is excluded from history (history.exclude_prefixes)");
         }
+    }
+
+    /**
+     * Checks that no selected key's records after an index were evicted. Call it after reading, because they may be
+     * evicted meanwhile.
+     *
+     * @param matters skips the keys that the caller may not see, so that the error does not reveal them
+     * @throws HistoryException 410 otherwise, with the first index at which all those keys are complete
+     */
+    public void requireNotEvicted(Selection selection, @Unsigned long index, Predicate<Bytes> matters) {
+        if (!selection.sections().contains(Section.KEYS)) {
+            return;
+        }
+        for (EvictedKey evicted : source.evictions().all()) {
+            if (evicted.through() <= Math.max(index, manifest.origin)) {
+                break;
+            }
+            if (selection.names().matches(evicted.key())
+                    && !manifest.isExcluded(evicted.key(), evicted.through())
+                    && matters.test(evicted.key())) {
+                throw HistoryException.gone(
+                        evicted.through(),
+                        "older changes of the busy key "
+                                + GoQuote.quote(evicted.key().utf8())
+                                + " were dropped to make room (history.max_bytes). Use a later point, or select other"
+                                + " keys");
+            }
+        }
+        // The journal forgets an eviction once the floor passes it.
+        requireRecords(index, List.of(Section.KEYS));
+    }
+
+    /** Returns the journal's current evictions, which may be newer than this view. */
+    Evictions evictions() {
+        return source.evictions();
     }
 
     /** Returns the key prefixes for which changes after an index may be missing. */
@@ -358,26 +376,15 @@ public final class JournalView {
     /** Visits the selected records of one section until the visitor returns false. */
     public void scan(Section section, Selection selection, Range range, Predicate<HistoryRecord> visitor) {
         Predicate<HistoryRecord> matcher = selection.matcher();
-        scanStored(section, selection.terms(section), range.within(0, index()), record -> {
-            boolean skipped = !matcher.test(record)
-                    || (section == Section.KEYS && manifest.isExcluded(record.name(), record.index()));
+        stored.scan(section, selection.terms(section), range.within(0, index()), record -> {
+            boolean skipped = !matcher.test(record) || (section == Section.KEYS && isHiddenKey(record));
             return skipped || visitor.test(manifest.masked(record));
         });
     }
 
-    private void scanStored(Section section, List<Term> terms, Range range, Predicate<HistoryRecord> visitor) {
-        SectionLog log = manifest.section(section);
-        try {
-            for (Segment segment : range.newestFirst() ? log.segments.reversed() : log.segments) {
-                Range part = range.within(Math.max(log.floor, segment.firstIndex() - 1), segment.lastIndex());
-                if (!part.isEmpty() && !store.scan(segment.id(), terms, part, visitor)) {
-                    return;
-                }
-            }
-        } catch (StoreException failure) {
-            source.failed(failure);
-            throw HistoryException.unavailable("This server's history journal is being replaced; try again");
-        }
+    private boolean isHiddenKey(HistoryRecord record) {
+        return manifest.isExcluded(record.name(), record.index())
+                || manifest.section(Section.KEYS).evictions.covers(record);
     }
 
     Manifest manifest() {

@@ -1,9 +1,11 @@
 package dev.praetor.server.journal;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.Lists;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.history.EraseRequest;
+import dev.praetor.model.history.EvictedKey;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryOp;
 import dev.praetor.model.history.HistoryRecord;
@@ -18,6 +20,8 @@ import dev.praetor.state.history.Recorder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class JournalWriter {
 
     /** A segment holds this fraction of the size and age limits. */
-    private static final int SEGMENTS = 16;
+    static final int SEGMENTS = 16;
 
     /** The bytes that each section keeps while the disk is nearly full or unusable. */
     static final long MIN_BYTES = 4 << 20;
@@ -39,6 +43,10 @@ final class JournalWriter {
     final List<Integer> unpurged = new ArrayList<>();
 
     private final long maxBytes;
+
+    /** How far the section of keys may exceed its limit while it waits for the {@link Evictor}. */
+    private final long slack;
+
     private final long maxAgeMillis;
     private final Predicate<Bytes> excluded;
 
@@ -58,10 +66,11 @@ final class JournalWriter {
     @Unsigned
     long lastRecord;
 
-    JournalWriter(SegmentStore store, Manifest manifest, long maxBytes, Duration maxAge) {
+    JournalWriter(SegmentStore store, Manifest manifest, long maxBytes, long slack, Duration maxAge) {
         this.store = store;
         this.manifest = manifest;
         this.maxBytes = maxBytes;
+        this.slack = slack;
         this.maxAgeMillis = maxAge.toMillis();
         this.excluded = key -> manifest.isExcluded(key, Long.MAX_VALUE);
         for (Section section : Section.ALL) {
@@ -116,8 +125,8 @@ final class JournalWriter {
         manifest.maxMillis = Math.max(manifest.maxMillis, millis);
         manifest.term = stamp == null ? manifest.term : stamp.term();
         if (lastRecord == index) {
-            Arrays.fill(commandBytes, 0);
             trim();
+            Arrays.fill(commandBytes, 0);
         }
     }
 
@@ -169,7 +178,7 @@ final class JournalWriter {
      * Drops the oldest segments of sections that exceed their limit. The manifest is saved between commands only, so
      * that a replay after a crash starts with a whole command.
      */
-    void trim() {
+    private void trim() {
         boolean changed = newSegment;
         newSegment = false;
         for (Section section : Section.ALL) {
@@ -177,7 +186,8 @@ final class JournalWriter {
                 continue;
             }
             SectionLog log = manifest.section(section);
-            while (log.bytes() > maxBytes) {
+            boolean mayWait = section == Section.KEYS && commandBytes[section.number()] <= maxBytes;
+            while (log.bytes() - (mayWait ? slack : 0) > maxBytes) {
                 dropOldest(log);
                 dropHidden(log);
                 changed = true;
@@ -185,6 +195,60 @@ final class JournalWriter {
             roomLeft[section.number()] = maxBytes - log.bytes();
         }
         if (changed) {
+            store.save(manifest);
+        }
+    }
+
+    /** Whether the last command left the section of keys above its limit. */
+    boolean needsEviction() {
+        return roomLeft[Section.KEYS.number()] < 0;
+    }
+
+    /** Drops the oldest segment of keys, unless the section has changed so that it is no longer the given one. */
+    void dropOldestKeys(Segment oldest) {
+        SectionLog log = manifest.section(Section.KEYS);
+        if (log.segments.indexOf(oldest) == 0) {
+            dropOldest(log);
+            dropHidden(log);
+            saveKeys();
+        }
+    }
+
+    /**
+     * Replaces adjacent segments of keys with one that lacks their evicted records. If they have changed since they
+     * were read, it drops the replacement instead.
+     */
+    void replace(List<Segment> sources, Segment replacement, Collection<EvictedKey> evicted) {
+        SectionLog log = manifest.section(Section.KEYS);
+        int start = Collections.indexOfSubList(log.segments, sources);
+        if (start < 0) {
+            drop(replacement.id());
+        } else {
+            log.segments.subList(start, start + sources.size()).clear();
+            if (replacement.bytes() > 0) {
+                log.segments.add(start, replacement);
+            }
+            log.evictions = log.evictions.with(evicted).from(log.floor);
+            sources.forEach(source -> drop(source.id()));
+        }
+        saveKeys();
+    }
+
+    private void saveKeys() {
+        roomLeft[Section.KEYS.number()] =
+                maxBytes - manifest.section(Section.KEYS).bytes();
+        store.save(manifest);
+    }
+
+    /** Drops the stored segments that the manifest does not list. A crash during a rewrite leaves one behind. */
+    void dropUnlisted(List<Integer> stored) {
+        List<Integer> unlisted = new ArrayList<>(stored);
+        for (Section section : Section.ALL) {
+            unlisted.removeAll(
+                    manifest.section(section).segments.stream().map(Segment::id).toList());
+        }
+        if (!unlisted.isEmpty()) {
+            unlisted.forEach(this::drop);
             store.save(manifest);
         }
     }
@@ -266,17 +330,17 @@ final class JournalWriter {
     private void dropOldest(SectionLog log) {
         Segment oldest = log.segments.removeFirst();
         log.expire(oldest.lastIndex(), oldest.lastMillis());
-        drop(oldest);
+        drop(oldest.id());
     }
 
-    private void drop(Segment segment) {
-        store.drop(segment.id());
-        unpurged.add(segment.id());
+    private void drop(int segment) {
+        store.drop(segment);
+        unpurged.add(segment);
     }
 
     /** Starts over after a gap that ends at an index. The older records are dropped, because holes are not allowed. */
     void restart(@Unsigned long index, long nowMillis) {
-        manifest.restart(index, nowMillis).forEach(this::drop);
+        manifest.restart(index, nowMillis).forEach(segment -> drop(segment.id()));
         lastRecord = index;
         store.save(manifest);
     }
@@ -290,6 +354,11 @@ final class JournalWriter {
                 manifest.exclusions.add(new Manifest.KeyRule(new NameFilter(Bytes.of(prefix), true), log.floor));
             }
         }
+        // This journal has its own records above the floor, whatever the peer has evicted.
+        log.evictions = log.evictions.with(Lists.orEmpty(page.evicted()).stream()
+                .map(each ->
+                        each.through() <= log.floor ? each : new EvictedKey(each.key(), log.floor, log.floorMillis))
+                .toList());
         long room = maxBytes - log.bytes();
         List<HistoryRecord> accepted = new ArrayList<>();
         HistoryRecord oldest = null;

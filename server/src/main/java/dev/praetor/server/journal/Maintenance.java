@@ -5,6 +5,7 @@ import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRecord;
+import dev.praetor.model.history.NameFilter;
 import dev.praetor.protocol.settings.HistorySettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The journal's background work: watching the disk, expiring and erasing records, and moving a journal from memory
- * back to disk. Thread-safe; its lock lets one round run at a time.
+ * The journal's background work: watching the disk, evicting, expiring and erasing records, and moving a journal from
+ * memory back to disk. Thread-safe; its lock lets one round run at a time.
  */
 final class Maintenance {
 
@@ -30,6 +31,7 @@ final class Maintenance {
     private final HistorySettings settings;
     private final @Nullable JournalDirectory directory;
     private final ExpiryClock clock;
+    private final Evictor evictor;
 
     @GuardedBy("this")
     private boolean verified;
@@ -42,6 +44,7 @@ final class Maintenance {
         this.settings = settings;
         this.directory = directory;
         this.clock = clock;
+        evictor = new Evictor(journal, settings);
     }
 
     /** Runs one round. Blocks. */
@@ -54,6 +57,7 @@ final class Maintenance {
         }
         SegmentStore store = journal.store();
         try {
+            evictor.run(store);
             if (!verified) {
                 verified = true;
                 store.verify();
@@ -65,12 +69,21 @@ final class Maintenance {
                 dropped.addAll(writer.unpurged);
                 writer.unpurged.clear();
             });
-            dropped.forEach(store::purge);
+            for (int segment : dropped) {
+                // A purge is slow, and the slack for eviction is limited.
+                evictor.run(store);
+                store.purge(segment);
+            }
         } catch (StoreException failure) {
             journal.failed(store, failure);
         } catch (HistoryException storeFailed) {
             // The view has reported the failure, which schedules another round.
         }
+    }
+
+    /** Returns a sample of the keys in the journal. Does not wait for the current round. */
+    List<NameFilter> samples() {
+        return evictor.samples();
     }
 
     /** Waits for the current round and prevents further ones. */
@@ -129,6 +142,7 @@ final class Maintenance {
         for (Manifest.KeyRule erasure : manifest.erasures) {
             for (Segment segment : manifest.section(Section.KEYS).segments) {
                 if (segment.firstIndex() <= erasure.through() && erase(store, segment, erasure)) {
+                    evictor.forget(segment);
                     store.purge(segment.id());
                 }
             }

@@ -159,12 +159,16 @@ final class Manifest {
         out.int64(maxMillis);
         out.int64(term);
         out.int32(nextSegment);
-        sections.forEach(section -> section.write(out));
+        sections.forEach(section -> section.withoutEvictions().write(out));
         write(erasures, out);
         write(exclusions, out);
-        // Earlier releases neither write nor read the rest.
+        // Releases before 0.4.0 neither write nor read the rest.
         out.int64(millis);
         steps.write(out);
+        if (section(Section.KEYS).evictions.newest() != null) {
+            // Releases before 0.6.0 do not read this part.
+            section(Section.KEYS).writeEvictions(out);
+        }
         return out.toByteArray();
     }
 
@@ -188,6 +192,9 @@ final class Manifest {
         if (in.position() < encoded.length) {
             manifest.millis = in.int64();
             manifest.steps.read(in);
+        }
+        if (in.position() < encoded.length) {
+            manifest.section(Section.KEYS).readEvictions(in);
         }
         return manifest;
     }

@@ -109,15 +109,15 @@ public final class PastStates {
             boolean needsValues,
             Authorizer authorizer,
             ReadBudget budget) {
-        Predicate<HistoryRecord> readable = record ->
-                authorizer.allows(Resource.KEY, Access.READ, record.name().array());
+        Predicate<Bytes> readable = key -> authorizer.allows(Resource.KEY, Access.READ, key.array());
         PageBuilder unreadable = new PageBuilder(Integer.MAX_VALUE, MAX_UNREADABLE_BYTES);
         Map<Bytes, HistoryRecord> changes = view.firstChanges(
                 keys,
                 index,
-                record -> readable.test(record) || unreadable.offer(record.erased()),
-                record -> needsValues && readable.test(record) ? record : record.erased(),
+                record -> readable.test(record.name()) || unreadable.offer(record.erased()),
+                record -> needsValues && readable.test(record.name()) ? record : record.erased(),
                 budget);
+        view.requireNotEvicted(keys, index, readable);
         if (needsValues) {
             requireValues(view, keys, changes.values(), authorizer);
         }

@@ -161,6 +161,24 @@ final class RocksStore implements SegmentStore {
                 .orElse(null);
     }
 
+    /** Returns the segments that have stored blocks. */
+    List<Integer> segments() {
+        return use(db -> {
+            List<Integer> segments = new ArrayList<>();
+            try (Slice upper = new Slice(MANIFEST);
+                    ReadOptions bounds = new ReadOptions().setIterateUpperBound(upper);
+                    RocksIterator entries = db.newIterator(bounds)) {
+                entries.seekToFirst();
+                while (entries.isValid()) {
+                    segments.add(BlockKeys.segment(entries.key()));
+                    entries.seek(BlockKeys.start(segments.getLast() + 1));
+                }
+                entries.status();
+            }
+            return segments;
+        });
+    }
+
     @Override
     public void add(int segment, List<HistoryRecord> records) {
         if (isNewest(segment, records.getFirst())) {

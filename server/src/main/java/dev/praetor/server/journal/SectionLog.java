@@ -1,5 +1,6 @@
 package dev.praetor.server.journal;
 
+import dev.praetor.model.history.EvictedKey;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
@@ -11,7 +12,7 @@ final class SectionLog {
 
     final List<Segment> segments = new ArrayList<>();
 
-    /** Every record above this index is stored. Those at or below it are hidden. */
+    /** Every record above this index is stored, unless it was evicted. Those at or below it are hidden. */
     @Unsigned
     long floor;
 
@@ -23,6 +24,9 @@ final class SectionLog {
 
     /** The position of the oldest record copied from a peer, as a cursor; empty if there is none. */
     String copied = "";
+
+    /** Only the section of keys has any. */
+    Evictions evictions = Evictions.NONE;
 
     long bytes() {
         long total = 0;
@@ -37,6 +41,7 @@ final class SectionLog {
         if (index > floor) {
             floor = index;
             floorMillis = millis;
+            evictions = evictions.from(index);
         }
         incomplete = false;
     }
@@ -50,6 +55,21 @@ final class SectionLog {
     void forgetThrough(@Unsigned long index) {
         segments.removeIf(segment -> segment.lastIndex() <= index);
         segments.replaceAll(segment -> segment.above(index));
+        evictions = evictions.from(index + 1);
+    }
+
+    /**
+     * Returns this section as releases before 0.6.0 must see it. They assume that every record above the floor is
+     * there, so their floor is above all evicted records, and no copy from a peer may lower it.
+     */
+    SectionLog withoutEvictions() {
+        SectionLog complete = copy();
+        EvictedKey newest = evictions.newest();
+        if (newest != null) {
+            complete.expire(newest.through(), newest.millis());
+            complete.evictions = Evictions.NONE;
+        }
+        return complete;
     }
 
     SectionLog copy() {
@@ -59,6 +79,7 @@ final class SectionLog {
         copy.floorMillis = floorMillis;
         copy.incomplete = incomplete;
         copy.copied = copied;
+        copy.evictions = evictions;
         return copy;
     }
 
@@ -69,6 +90,21 @@ final class SectionLog {
         out.string(copied);
         out.int32(segments.size());
         segments.forEach(segment -> segment.write(out));
+    }
+
+    /** Writes what {@link #withoutEvictions} changes. */
+    void writeEvictions(MsgpackWriter out) {
+        out.uint64(floor);
+        out.int64(floorMillis);
+        out.bool(incomplete);
+        evictions.write(out);
+    }
+
+    void readEvictions(MsgpackReader in) {
+        floor = in.uint64();
+        floorMillis = in.int64();
+        incomplete = in.bool();
+        evictions = Evictions.read(in);
     }
 
     static SectionLog read(MsgpackReader in) {

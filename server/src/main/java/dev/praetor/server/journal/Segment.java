@@ -34,6 +34,11 @@ record Segment(
                 total);
     }
 
+    /** Returns the range of its records, oldest first. */
+    Range range() {
+        return Range.of(firstIndex - 1, lastIndex, false);
+    }
+
     /** Returns this segment without the records up to an index. Its size is then an upper bound. */
     Segment above(@Unsigned long index) {
         return new Segment(id, Math.max(firstIndex, index + 1), lastIndex, firstMillis, lastMillis, bytes);

@@ -26,9 +26,10 @@
  * <h2>The invariant</h2>
  *
  * <p>A section has every record above its floor and up to the head, exactly once, except for keys that are excluded
- * from history. The journal never has a hole in the middle: when it loses records, it raises the floor past them. This
- * matters because a past read starts from the current state and undoes the later changes ({@link PastStates}). With a
- * hole it would return wrong data; with a raised floor it returns an error.
+ * from history or have a higher floor of their own ({@link Evictions}). The history of an object never has a hole in
+ * the middle: when the journal loses records, it raises a floor past them. This matters because a past read starts from
+ * the current state and undoes the later changes ({@link PastStates}). With a hole it would return wrong data; with a
+ * raised floor it returns an error.
  *
  * <h2>Durability and crash recovery</h2>
  *
@@ -73,11 +74,32 @@
  * in the manifest. {@link Maintenance} later rewrites the affected blocks, and has RocksDB compact dropped and
  * rewritten segments, so that the values also leave the files.
  *
+ * <h2>Eviction</h2>
+ *
+ * <p>If a full section always dropped its oldest segment, one busy key would push out the history of all others. So
+ * when the section of keys exceeds its limit, the {@link Evictor} measures which keys fill each segment
+ * ({@link SegmentUsage}), picks an old segment and the heaviest keys in it ({@link EvictionPlan}), and rewrites it
+ * without their records ({@link SegmentRewrite}). Each of those keys gets its own floor. The oldest segment is dropped
+ * only if there is little to evict. All this runs in the background, so the section may exceed its limit by some
+ * <em>slack</em>; beyond that, the apply thread drops the oldest segments, which reads no records.
+ *
+ * <p>Two simpler designs fail. Removing only the values frees almost nothing if they are small. Choosing records by
+ * their size or prefix hits a large recursive delete, which is the write that most needs a rollback.
+ *
+ * <p>Releases before 0.6.0 know only the section's floor, and would take an evicted record for no change. The manifest
+ * therefore stores the highest floor of any key in that field, and appends the true floor and the keys, where those
+ * releases do not read. They see a shorter but complete journal, and omit the appended part when they save it. A peer
+ * of such a release is sent the same records that it would see after a downgrade.
+ *
+ * <p>One case is not covered. A downgraded server drops the segments below its floor at its first expiry or overflow.
+ * If its disk runs low before that, and it later copies older records from a peer, it exposes those segments again.
+ *
  * <h2>Threads</h2>
  *
  * <p>The apply thread appends under the {@link Journal}'s lock. A reader takes a {@link JournalView}, which pairs a
  * copy of the manifest with the state at the same index, and scans the store without that lock. Records may expire
- * meanwhile, so the reader checks the floor again when it is done.
+ * or be evicted meanwhile, so the reader checks the floors again when it is done. If a segment is rewritten during a
+ * scan, the view continues in its replacement.
  */
 @NullMarked
 package dev.praetor.server.journal;

@@ -19,12 +19,14 @@ import dev.praetor.model.settings.SettingsReport;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.ReplicaMethods;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.clustersettings.SettingsModule;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.join.ClusterCaReport;
 import dev.praetor.server.join.DepartedServerCheck;
+import dev.praetor.server.journal.JournalService;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
@@ -43,7 +45,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -60,6 +61,7 @@ public final class RecoveryModule implements ServerModule {
     private final BackupModule backups;
     private final SettingsModule settings;
     private final Supplier<ReplicaReport> replicas;
+    private final JournalService history;
     private final boolean migrating;
 
     /** @param directory the Raft directory; {@code null} if the log is in memory */
@@ -68,7 +70,9 @@ public final class RecoveryModule implements ServerModule {
             BackupModule backups,
             SettingsModule settings,
             Supplier<ReplicaReport> replicas,
+            JournalService history,
             boolean migrating) {
+        this.history = history;
         this.replicas = replicas;
         this.settings = settings;
         this.migrating = migrating;
@@ -95,15 +99,15 @@ public final class RecoveryModule implements ServerModule {
                         context,
                         request.options().token(),
                         Access.READ,
-                        () -> diagnose(context, servers, request)));
+                        permissions -> diagnose(context, servers, request, permissions)));
         registry.method(
                 RecoveryMethods.SETTINGS,
                 (request, _) -> authorized(
-                        servers, context, request.options().token(), Access.READ, () -> Reply.of(report(context))));
+                        servers, context, request.options().token(), Access.READ, _ -> Reply.of(report(context))));
         registry.method(
                 RecoveryMethods.PLAN,
                 (request, _) -> authorized(
-                        servers, context, request.options().token(), Access.READ, () -> Reply.of(coordinator.plan())));
+                        servers, context, request.options().token(), Access.READ, _ -> Reply.of(coordinator.plan())));
         registry.method(
                 RecoveryMethods.RECOVER,
                 (request, _) -> authorized(
@@ -111,7 +115,7 @@ public final class RecoveryModule implements ServerModule {
                         context,
                         request.writeRequest().token(),
                         Access.WRITE,
-                        () -> coordinator.recover(request)));
+                        _ -> coordinator.recover(request)));
         QuorumRecovery raft = context.consensus().recovery();
         Path dataDirectory = context.settings().dataDirectory();
         if (dataDirectory != null) {
@@ -152,20 +156,31 @@ public final class RecoveryModule implements ServerModule {
         return pauses::longestRecentMillis;
     }
 
+    private interface Task<R> {
+        Reply<R> run(Permissions permissions) throws Exception;
+    }
+
     /** Runs a blocking task if the token has the given access to {@code operator}. */
     private <R> Reply<RpcResponse<R>> authorized(
-            StatusClient servers, ServerContext context, String token, Access access, Callable<Reply<R>> task) {
+            StatusClient servers, ServerContext context, String token, Access access, Task<R> task) {
         return new LeaderlessTokens(context, migrating).of(token).then(permissions -> {
             permissions.require(Resource.OPERATOR, access);
-            Reply<Reply<R>> started = Reply.by(servers.executor(), task);
+            Reply<Reply<R>> started = Reply.by(servers.executor(), () -> task.run(permissions));
             return started.then(reply -> reply.map(Responses::unshared));
         });
     }
 
-    private Reply<List<Finding>> diagnose(ServerContext context, StatusClient servers, DCSpecificRequest request)
+    private Reply<List<Finding>> diagnose(
+            ServerContext context, StatusClient servers, DCSpecificRequest request, Permissions permissions)
             throws InterruptedException {
         StatusSurvey survey = servers.survey(DOCTOR_TIMEOUT);
         List<Observation> observed = observe(context, servers, survey);
+        history.heavyKeys()
+                .map(heavy -> HistoryCheck.of(
+                        heavy,
+                        permissions.authorizer(),
+                        context.settings().acl().keyList()))
+                .ifPresent(observed::add);
         // Without a leader, each server might replay its log to resolve the token.
         Reply<List<Observation>> compared =
                 context.consensus().leadership().leaderId().isEmpty()

@@ -33,6 +33,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A state machine with a journal and a log that it can replay. All work runs on the calling thread. */
@@ -46,6 +48,12 @@ final class JournalFixture implements AutoCloseable {
     JournalFixture peer;
 
     boolean peerIsDown;
+
+    /** Whether this server's requests to its peer lack the fields that 0.5.0 does not know. */
+    boolean speaksOldProtocol;
+
+    /** While set, background work waits for {@link #resumeBackground}. */
+    private @Nullable List<Runnable> deferred;
 
     private final JournalPeers peers = new JournalPeers() {
         @Override
@@ -62,14 +70,14 @@ final class JournalFixture implements AutoCloseable {
         public Reply<JournalCopy> copy(String id, JournalCopyRequest request) {
             return peer == null || peerIsDown
                     ? Reply.failed(new RpcException("unreachable"))
-                    : peer.copier.serve(request);
+                    : peer.copier.serve(onWire(request));
         }
 
         @Override
         public Reply<Boolean> confirm(JournalCopyRequest request) {
             return peer == null || peerIsDown
                     ? Reply.failed(new RpcException("unreachable"))
-                    : Reply.of(peer.copier.isPending(request));
+                    : Reply.of(peer.copier.isPending(onWire(request)));
         }
     };
 
@@ -104,7 +112,31 @@ final class JournalFixture implements AutoCloseable {
                         return freeBytes;
                     }
                 };
-        return new JournalService(settings, directory, clock, new ExpiryClock(clock), timers, Runnable::run);
+        return new JournalService(settings, directory, clock, new ExpiryClock(clock), timers, task -> {
+            if (deferred == null) {
+                task.run();
+            } else {
+                deferred.add(task);
+            }
+        });
+    }
+
+    private JournalCopyRequest onWire(JournalCopyRequest request) {
+        return speaksOldProtocol ? request.withoutEvictions() : request;
+    }
+
+    void pauseBackground() {
+        deferred = new ArrayList<>();
+    }
+
+    void resumeBackground() {
+        List<Runnable> tasks = Objects.requireNonNull(deferred);
+        deferred = null;
+        tasks.forEach(Runnable::run);
+    }
+
+    Optional<HeavyKeys> heavyKeys() {
+        return service.heavyKeys();
     }
 
     Journal journal() {
@@ -151,6 +183,8 @@ final class JournalFixture implements AutoCloseable {
 
     /** Starts again from a Raft snapshot and replays the rest of the log. */
     void restart(HistorySettings settings, StateSnapshot snapshot) {
+        // The background work of a crashed journal would find its store closed, and replace the files.
+        service.close();
         service = open(settings);
         machine = new StateMachine();
         if (snapshot.index() != 0) {

@@ -48,7 +48,10 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
             view.requireIncluded(keys.name(), to);
         }
         RecordAccess access = RecordAccess.of(permissions.authorizer(), keys, keyList);
+        // Before reading, because a plan from incomplete records could fail with a misleading error.
+        requireNotEvicted(selection, to, access);
         Collection<HistoryRecord> changes = changesToUndo(selection, to, access);
+        requireNotEvicted(selection, to, access);
         PastStates.requireValues(view, selection, changes, permissions.authorizer());
         RollbackGuard.requireUnchanged(view, request, selection, access::isVisible);
         List<TxnOp> operations = changes.stream().map(this::operation).toList();
@@ -69,6 +72,14 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         if (first == null || !keys.matches(Bytes.wrap(first))) {
             throw permissions.denied(Resource.KEY, Access.WRITE, keys.name().toString());
         }
+    }
+
+    /** An evicted key may differ from its value at the point, so the rollback could not leave it alone either. */
+    private void requireNotEvicted(Selection selection, @Unsigned long to, RecordAccess access) {
+        view.requireNotEvicted(selection, to, key -> {
+            requireWrite(key, access);
+            return true;
+        });
     }
 
     private boolean differsNow(HistoryRecord change) {
@@ -107,7 +118,7 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
             if (!differsNow(change)) {
                 return null;
             }
-            requireWrite(change, access);
+            requireWrite(change.name(), access);
             Bytes before = change.before();
             Bytes value = before == null
                     ? null
@@ -120,13 +131,10 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
                 .values();
     }
 
-    private void requireWrite(HistoryRecord change, RecordAccess access) {
-        if (!permissions
-                .authorizer()
-                .allows(Resource.KEY, Access.WRITE, change.name().array())) {
-            throw access.isVisible(change)
-                    ? permissions.denied(
-                            Resource.KEY, Access.WRITE, change.name().toString())
+    private void requireWrite(Bytes key, RecordAccess access) {
+        if (!permissions.authorizer().allows(Resource.KEY, Access.WRITE, key.array())) {
+            throw access.isKeyVisible(key)
+                    ? permissions.denied(Resource.KEY, Access.WRITE, key.toString())
                     : permissions.deniedOnHidden(Resource.KEY, Access.WRITE);
         }
     }

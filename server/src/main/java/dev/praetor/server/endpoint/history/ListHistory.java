@@ -141,6 +141,9 @@ record ListHistory(JournalReads reads, ServerContext context) implements Service
                 after = page.next();
             } while (request.count() && after != null);
         }
+        if (!request.since().isEmpty()) {
+            view.requireNotEvicted(selection, since, access::isKeyVisible);
+        }
         view.requireRecords(since, complete);
         return new IndexedHistory(
                 request.count()

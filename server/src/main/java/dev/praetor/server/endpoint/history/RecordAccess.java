@@ -30,7 +30,7 @@ public record RecordAccess(Authorizer authorizer, Access keyAccess) {
     public boolean isVisible(HistoryRecord record) {
         Bytes name = record.name();
         return switch (record.kind()) {
-            case KEY -> authorizer.allows(Resource.KEY, keyAccess, name.array());
+            case KEY -> isKeyVisible(name);
             case NODE -> mayRead(Resource.NODE, record.node());
             case SERVICE, CHECK ->
                 mayRead(Resource.NODE, record.node()) && (name.isEmpty() || mayRead(Resource.SERVICE, name.utf8()));
@@ -43,6 +43,10 @@ public record RecordAccess(Authorizer authorizer, Access keyAccess) {
             case RESTORE -> mayRead(Resource.OPERATOR, "");
             case LEADER -> mayRead(Resource.NODE, name.utf8());
         };
+    }
+
+    boolean isKeyVisible(Bytes key) {
+        return authorizer.allows(Resource.KEY, keyAccess, key.array());
     }
 
     /**

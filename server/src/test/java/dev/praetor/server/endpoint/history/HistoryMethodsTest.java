@@ -306,6 +306,58 @@ class HistoryMethodsTest {
         assertThat(readAt(ROOT, "k", last).value().entries()).hasSize(1);
     }
 
+    /** Overflows the journal with the versions of one key, and returns the index of its last evicted record. */
+    private long flood(String key) {
+        for (int write = 0; write < 30; write++) {
+            put(key, write + "x".repeat(400_000));
+        }
+        return records(leader, ROOT, "'OldestFirst': true, 'Names': {'Name': '" + key + "'}")
+                        .getFirst()
+                        .index()
+                - 1;
+    }
+
+    @Test
+    void onlyRequestsThatNeedEvictedRecordsFail() {
+        long good = put("app/timeout", "30");
+        put("app/timeout", "0");
+        long evicted = flood("tf/state");
+        String since = "'Limit': 10, 'Since': '" + good + "'";
+
+        assertThat(List.of(
+                        readAt(ROOT, "", good),
+                        rollBack(ROOT, "tf/", good, ""),
+                        rollBack(ROOT, "", evicted - 1, ""),
+                        start(leader, HistoryMethods.LIST, ROOT, since),
+                        start(leader, HistoryMethods.LIST, ROOT, since + ", 'Diff': true"),
+                        start(leader, HistoryMethods.LIST, ROOT, since + ", 'Follow': true, 'OldestFirst': true")))
+                .allSatisfy(call -> assertThat(call.error())
+                        .contains("history error 410 " + evicted + " ", "busy key \"tf/state\""));
+        assertThat(records(leader, ROOT, "'Since': '" + good + "', 'Names': {'Name': 'app/', 'Prefix': true}"))
+                .hasSize(1);
+        assertThat(rollBack(ROOT, "", evicted, "").value().changed()).isOne();
+        assertThat(rollBack(ROOT, "app/", good, "").value().changed()).isOne();
+        assertThat(values("app/")).isEqualTo("app/timeout=30");
+    }
+
+    @Test
+    void anEvictionIsHiddenFromATokenThatCannotReadTheKey() {
+        String secret = token("key_prefix '' { policy = 'write' } key_prefix 'tf/' { policy = 'deny' }")
+                .secretId();
+        long good = put("app/timeout", "30");
+        put("app/timeout", "0");
+        flood("tf/state");
+
+        assertThat(readAt(secret, "", good).value().entries())
+                .extracting(DirEntry::value)
+                .containsExactly(Bytes.of("30"));
+        assertThat(records(leader, secret, "'Kinds': ['key'], 'Since': '" + good + "'"))
+                .hasSize(1);
+        assertThat(rollBack(secret, "", good, "").error())
+                .contains("Permission denied")
+                .doesNotContain("tf/state");
+    }
+
     @Test
     void theKeyListPolicyHidesKeysThatARequestDoesNotName() {
         String secret = token("key_prefix 'app/' { policy = 'list' } key_prefix 'app/r' { policy = 'read' }"
@@ -482,7 +534,7 @@ class HistoryMethodsTest {
         put("k", "secret");
         for (String server : List.of(TestCluster.id(1), TestCluster.id(2), "stranger")) {
             assertThat(leader.rejection(
-                            HistoryMethods.COPY, new JournalCopyRequest(server, "guess", 0, 0, index(), "")))
+                            HistoryMethods.COPY, new JournalCopyRequest(server, "guess", 0, 0, index(), "", true)))
                     .contains("Permission denied");
         }
     }
