@@ -17,6 +17,8 @@ import dev.praetor.model.heartbeat.MemberPageRequest;
 import dev.praetor.model.heartbeat.MemberPageRequestCodec;
 import dev.praetor.model.heartbeat.ReportSession;
 import dev.praetor.model.heartbeat.ReportSessionCodec;
+import dev.praetor.model.heartbeat.RivalQuery;
+import dev.praetor.model.heartbeat.RivalQueryCodec;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.Codecs;
 
@@ -46,6 +48,13 @@ public final class HeartbeatMethods {
     /** Returns whether the receiver reports in this session. */
     public static final Method<ReportSession, Boolean> CONFIRM =
             betweenServers("Praetor.ConfirmAgentReports", ReportSessionCodec.INSTANCE);
+
+    /**
+     * Returns whether another process still sends an agent's heartbeats to the receiver, which takes up to a few seconds.
+     * The caller needs the agent's node ID, and can cause nothing but an early heartbeat, so it is not confirmed.
+     */
+    public static final Method<RivalQuery, Boolean> FIND_RIVAL =
+            betweenServers("Praetor.FindRivalAgent", RivalQueryCodec.INSTANCE);
 
     /** Lists the members that an agent's own pool lacks. It works without a leader. */
     public static final Method<MemberPageRequest, MemberPage> MEMBERS = new Method<>(

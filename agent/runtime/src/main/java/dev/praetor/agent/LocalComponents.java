@@ -209,6 +209,11 @@ public final class LocalComponents implements AutoCloseable {
         antiEntropy.serverFound();
     }
 
+    /** Pauses or resumes anti-entropy. Thread-safe. */
+    public void setSyncPaused(boolean paused) {
+        antiEntropy.setPaused(paused);
+    }
+
     /** Queries the leader to find out which of this node's entries were removed. */
     public void onRemovalGossip() {
         antiEntropy.onRemovalGossip();

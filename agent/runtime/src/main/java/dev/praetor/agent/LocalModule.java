@@ -3,6 +3,7 @@ package dev.praetor.agent;
 import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.check.ScriptPermission;
+import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.cluster.ServerArrivals;
 import dev.praetor.agent.config.HeartbeatConfig;
 import dev.praetor.agent.config.key.GossipKeys;
@@ -41,6 +42,9 @@ final class LocalModule {
         agent.lifecycle.onStart(Start.SYNC, () -> {
             agent.pools().lanEvents().add(new ServerArrivals(local::serverFound));
             agent.pools().lanEvents().add(new RemovalListener(agent.node().name(), local::onRemovalGossip));
+            if (agent.pools().lan() instanceof HeartbeatPool heartbeats) {
+                heartbeats.followAdmission(admitted -> local.setSyncPaused(!admitted));
+            }
             local.start();
         });
         agent.lifecycle.commitReloadWith(changed -> {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -258,6 +259,39 @@ final class DoctorTest {
         heartbeats.clears();
         eventually(() -> assertThat(server.doctor().run("members").output()).containsPattern("c1 .*:0 +alive"));
         assertThat(server.doctor().run("rtt", "c1", "c1").output()).contains("an agent without gossip has none");
+    }
+
+    @Test
+    @Cures(Problem.HEARTBEAT_TOKEN_REJECTED)
+    void agentWithoutGossipLosesItsToken() throws Exception {
+        String root = UUID.randomUUID().toString();
+        String accessor = UUID.randomUUID().toString();
+        String secret = UUID.randomUUID().toString();
+        String acl = "acl { enabled = true, default_policy = \"deny\", tokens { %s = \"%s\" } }";
+        Node server = node("s1")
+                .configure("role", "server = true\nbootstrap_expect = 1")
+                .configure("acl", acl.formatted("initial_management", root))
+                .useToken(root)
+                .start();
+        Doctor doctor = server.doctor();
+        doctor.prepare("acl", "token", "create", "-node-identity=c1:dc1", "-accessor=" + accessor, "-secret=" + secret);
+        Node client = node("c1")
+                .configure("role", "gossip_lan { enabled = false }")
+                .configure("acl", acl.formatted("agent", secret))
+                .retryJoinServerPort(server)
+                .useToken(root)
+                .start();
+        eventually(() -> assertThat(client.doctor().report())
+                .anyMatch(finding -> finding.message().equals("c1 sends heartbeats to the servers")));
+
+        doctor.prepare("acl", "token", "delete", "-accessor-id=" + accessor);
+        Fix rejected = client.doctor().finds(Problem.HEARTBEAT_TOKEN_REJECTED, "set-agent-token");
+        assertThat(rejected.message()).contains("ACL not found", "only another").doesNotContain(secret);
+        String replacement = UUID.randomUUID().toString();
+        doctor.prepare("acl", "token", "create", "-node-identity=c1:dc1", "-secret=" + replacement);
+        rejected.runWith(replacement);
+        rejected.clears();
+        assertThat(doctor.run("members").output()).containsPattern("c1 .*:0 +alive");
     }
 
     private static void settingsDiffer(Node first, Node second) throws Exception {

@@ -69,6 +69,9 @@ public record Advice(Situation situation) {
                 "If a server rejected them, correct the cause that it names. Otherwise, start the servers, and check"
                         + " that this agent can reach their server port (8300) at an address in retry_join"
                         + ifEnrolledClient(". If this node was revoked, " + REJOIN);
+            case HEARTBEAT_TOKEN_REJECTED ->
+                "Give this agent a token with node:write on its node: praetor acl set-agent-token agent SECRET. Also"
+                        + " put it in acl.tokens.agent, unless acl.enable_token_persistence is set";
             case NO_SERVER_KNOWN ->
                 "Start the servers, and check the gossip port (8301). If they have moved, add one to retry_join and"
                         + " restart this agent" + ifEnrolledClient(". If the cluster was rebuilt, " + REJOIN);

@@ -43,6 +43,7 @@ public enum Problem {
 
     SERVERS_NOT_CHECKED("leader", "warn"),
     /** The servers. The same holds for the next one. */
+    HEARTBEAT_TOKEN_REJECTED("membership", "warn"),
     DATA_SET_ASIDE("disk", "warn"),
     RAFT_SNAPSHOT_FAILING("disk", "warn"),
     CLOCK_SKEW("clock", "warn"),

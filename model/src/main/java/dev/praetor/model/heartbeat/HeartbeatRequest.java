@@ -4,6 +4,7 @@ import dev.praetor.model.request.AddressedWrite;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
+import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 
 /**
@@ -13,6 +14,8 @@ import java.time.Duration;
  * @param serversHash the hash of the server list that the agent has
  * @param cursor from the last response. If another server sent that, the receiver responds without waiting
  * @param lookback how old an event may be that such a receiver sends, because the agent may have missed it
+ * @param processSecret a random value that identifies the agent's process; empty from 0.5.0
+ * @param admittedIndex the status index of the last response that admitted this process, or 0
  */
 @GoStruct("HeartbeatRequest")
 public record HeartbeatRequest(
@@ -22,5 +25,13 @@ public record HeartbeatRequest(
         long serversHash,
         EventCursor cursor,
         Duration lookback,
+        String processSecret,
+        @Unsigned long admittedIndex,
         @Inline WriteRequest writeRequest)
-        implements AddressedWrite {}
+        implements AddressedWrite {
+
+    @Override
+    public String toString() {
+        return "HeartbeatRequest[" + agent + ", leaving=" + leaving + "]";
+    }
+}

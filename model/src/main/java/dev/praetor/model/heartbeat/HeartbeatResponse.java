@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the cluster's {@code heartbeat_timeout}
  * @param members the approximate number of agents in the datacenter
  * @param servers null if the agent already has the list with this hash
+ * @param pending whether the servers have yet to check that no other process sends this agent's heartbeats
+ * @param tokenError why the heartbeat's token is rejected although the heartbeat counts; otherwise empty
+ * @param tokenGrace how much longer heartbeats with a rejected token count
  */
 @GoStruct("HeartbeatResponse")
 public record HeartbeatResponse(
@@ -26,4 +29,29 @@ public record HeartbeatResponse(
         long serversHash,
         @Nullable List<AdvertisedServer> servers,
         EventCursor cursor,
-        @Nullable List<RelayedEvent> events) {}
+        @Nullable List<RelayedEvent> events,
+        boolean pending,
+        String tokenError,
+        Duration tokenGrace) {
+
+    /** Returns whether the leader tracks the agent, and the receiver is the process that holds its node. */
+    public boolean admits() {
+        return status == HeartbeatAgent.ALIVE && !pending;
+    }
+
+    public HeartbeatResponse withTokenError(String error, Duration grace) {
+        return new HeartbeatResponse(
+                status,
+                statusIndex,
+                cutOff,
+                timeout,
+                members,
+                serversHash,
+                servers,
+                cursor,
+                events,
+                pending,
+                error,
+                grace);
+    }
+}

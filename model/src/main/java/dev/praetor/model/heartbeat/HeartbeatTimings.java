@@ -25,6 +25,21 @@ public record HeartbeatTimings(Duration timeout) {
         return percent(15);
     }
 
+    /** The silence after which a heartbeat is late: 8 s. */
+    public Duration overdue() {
+        return interval().plus(patience());
+    }
+
+    /** How long the heartbeat of a known agent waits for its token to be resolved: 1 s. */
+    public Duration tokenWait() {
+        return percent(5);
+    }
+
+    /** The longest time for which failures pause after most agents have become overdue together: 60 s. */
+    public Duration maxPause() {
+        return percent(300);
+    }
+
     /** The silence after which an agent has failed: 18 s. That leaves time to report and store the failure. */
     public Duration expiry() {
         return percent(90);

@@ -32,6 +32,7 @@ record AgentRules(String datacenter, Consensus consensus, AllMembers members, Bo
         AgentDetails agent = request.agent();
         if (Stream.of(
                         request.datacenter(),
+                        request.processSecret(),
                         agent.name(),
                         agent.id(),
                         agent.address(),

@@ -5,33 +5,26 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.heartbeat.AgentDetails;
-import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Responses;
-import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.table.Names;
 
 /** Checks a heartbeat before it counts. Thread-safe. */
-record HeartbeatEndpoint(TokenResolver tokens, AgentRules rules, HeartbeatReporter reporter)
+record HeartbeatEndpoint(HeartbeatTokens tokens, AgentRules rules, ProcessAdmission admission)
         implements ServiceMethod<HeartbeatRequest, HeartbeatResponse> {
 
     /** @param caller has no token's permissions, because the token is resolved only if it is needed */
     @Override
     public Reply<RpcResponse<HeartbeatResponse>> call(HeartbeatRequest request, Permissions caller) {
         rules.validate(request);
-        return authorize(request, caller).then(_ -> receive(request)).map(Responses::unshared);
-    }
-
-    private Reply<Permissions> authorize(HeartbeatRequest request, Permissions caller) {
         String certified = caller.certifiedNode();
         if (!certified.isEmpty() && !Names.same(certified, request.agent().name())) {
             throw new RpcException(
@@ -39,16 +32,10 @@ record HeartbeatEndpoint(TokenResolver tokens, AgentRules rules, HeartbeatReport
                     "Permission denied: the certificate of node " + GoQuote.quote(certified)
                             + " cannot send another node's heartbeats");
         }
-        AgentDetails agent = request.agent();
-        if (!certified.isEmpty() && isCertificateEnough(agent)) {
-            return Reply.of(caller);
-        }
-        String token = request.writeRequest().token();
-        Reply<Permissions> pending = tokens.resolveAsync(token);
-        return (pending == null ? Reply.of(tokens.of(token)) : pending).map(permissions -> {
-            new StoredPermissions(permissions, rules.consensus().snapshot()).requireNodeWrite(agent.name(), agent.id());
-            return permissions;
-        });
+        Reply<HeartbeatResponse> reply = !certified.isEmpty() && isCertificateEnough(request.agent())
+                ? Reply.defer(() -> receive(request))
+                : tokens.guard(request, () -> receive(request));
+        return reply.map(Responses::unshared);
     }
 
     /**
@@ -64,11 +51,10 @@ record HeartbeatEndpoint(TokenResolver tokens, AgentRules rules, HeartbeatReport
 
     private Reply<HeartbeatResponse> receive(HeartbeatRequest request) {
         AgentDetails agent = request.agent();
-        boolean isMember = HeartbeatAgent.statusOf(agent, rules.members().row(agent.name())) == HeartbeatAgent.ALIVE;
-        String objection = isMember ? null : rules.objection(agent);
+        String objection = rules.members().isAlive(agent) ? null : rules.objection(agent);
         if (objection != null) {
             throw new RpcException(objection);
         }
-        return reporter.receive(request);
+        return admission.receive(request);
     }
 }

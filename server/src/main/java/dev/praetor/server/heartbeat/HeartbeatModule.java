@@ -6,6 +6,7 @@ import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.server.endpoint.Responses;
@@ -27,6 +28,7 @@ public final class HeartbeatModule implements ServerModule {
 
     private final AllMembers members;
     private final HeartbeatReceiver receiver;
+    private final VerifiedAgents verified = new VerifiedAgents();
 
     private volatile HeartbeatTimings timings = HeartbeatTimings.DEFAULT;
     private volatile @Nullable LivenessTask task;
@@ -61,9 +63,16 @@ public final class HeartbeatModule implements ServerModule {
                     members.committed(state, changes);
                     changes.forEach(
                             HeartbeatStateModule.AGENTS,
-                            change -> receiver.rowChanged(change.row().name()));
+                            change -> rowChanged(change.row().details()));
                 },
                 members::replaced);
+    }
+
+    private void rowChanged(AgentDetails agent) {
+        if (!members.isAlive(agent)) {
+            verified.remove(agent.name());
+        }
+        receiver.rowChanged(agent.name());
     }
 
     @Override
@@ -71,18 +80,25 @@ public final class HeartbeatModule implements ServerModule {
         AgentRules rules =
                 new AgentRules(context.datacenter(), context.consensus(), members, context.agentlessReserved());
         task = registry.leaderTask("heartbeats", executor -> new LivenessTask(context, rules, () -> timings, executor));
-        ReportCalls calls = new ReportCalls(
-                context,
-                task(),
-                new PeerCalls(context.consensus(), context.tools().links()));
+        PeerCalls peers = new PeerCalls(context.consensus(), context.tools().links());
+        ReportCalls calls = new ReportCalls(context, task(), peers);
+        LanServers servers = followPool(context);
         HeartbeatReporter reporter = new HeartbeatReporter(
                 context,
                 receiver,
-                followPool(context),
+                servers,
                 () -> timings,
                 calls::send,
                 SerialExecutor.draining("heartbeats", context.tools().watchExecutor()));
-        registry.method(HeartbeatMethods.HEARTBEAT, new HeartbeatEndpoint(context.tokens(), rules, reporter));
+        registry.method(
+                HeartbeatMethods.HEARTBEAT,
+                new HeartbeatEndpoint(
+                        new HeartbeatTokens(context, verified, () -> timings),
+                        rules,
+                        new ProcessAdmission(context, receiver, reporter, servers, peers, () -> timings)));
+        registry.method(
+                HeartbeatMethods.FIND_RIVAL,
+                (query, _) -> receiver.findRival(query).map(Responses::unshared));
         registry.method(
                 HeartbeatMethods.REPORT, (reports, _) -> calls.receive(reports).map(Responses::unshared));
         registry.method(

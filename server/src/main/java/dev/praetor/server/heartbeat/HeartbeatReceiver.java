@@ -1,5 +1,7 @@
 package dev.praetor.server.heartbeat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
@@ -8,14 +10,17 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.gossip.UserEvent;
+import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.AgentReport;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
+import dev.praetor.model.heartbeat.RivalQuery;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.state.table.Names;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,11 +80,28 @@ final class HeartbeatReceiver {
     /** @param cutOff whether this server's reports do not reach a leader */
     record Conditions(HeartbeatTimings timings, ServerList servers, boolean cutOff) {}
 
+    /** Which process sends an agent's heartbeats to this server. */
+    enum Holder {
+        NONE,
+        THIS_PROCESS,
+        ANOTHER_PROCESS
+    }
+
     private record HeldCall(HeartbeatRequest request, PendingReply<HeartbeatResponse> reply, long until) {}
 
     private static final class Attachment {
         AgentReport report;
         long expires;
+        long overdueAt;
+
+        /** Empty for an agent of 0.5.0, and null while only a pending process has sent heartbeats. */
+        @Nullable
+        String processSecret;
+
+        /** The calls of {@link #findRival} that wait for the next heartbeat. */
+        List<PendingReply<Boolean>> rivalQueries = List.of();
+
+        long rivalQueriesEnd;
 
         /** The receiver's {@code backlogTime} at the last heartbeat. */
         long backlogTimeBefore;
@@ -95,6 +117,16 @@ final class HeartbeatReceiver {
 
         Attachment(AgentReport report) {
             this.report = report;
+        }
+
+        /** Returns the responses to send once the lock is released. */
+        List<Runnable> endRivalQueries(boolean found) {
+            if (rivalQueries.isEmpty()) {
+                return List.of();
+            }
+            List<PendingReply<Boolean>> ended = rivalQueries;
+            rivalQueries = List.of();
+            return List.of(() -> ended.forEach(query -> query.succeed(found)));
         }
     }
 
@@ -114,35 +146,101 @@ final class HeartbeatReceiver {
     Reply<HeartbeatResponse> receive(HeartbeatRequest request) {
         String key = Names.lower(request.agent().name());
         HeldCall superseded;
+        List<Runnable> rivalResponses;
         Reply<HeartbeatResponse> reply;
         synchronized (this) {
             long now = clock.nanoTime();
-            Attachment attachment = attach(key, request);
-            attachment.expires = now + conditions.timings().expiry().toNanos();
-            attachment.backlogTimeBefore = backlogTime;
+            boolean isNewProcess = !request.processSecret().isEmpty()
+                    && holder(request.agent(), request.processSecret()) != Holder.THIS_PROCESS;
+            Attachment attachment = attach(key, request.agent(), request.leaving());
+            if (isNewProcess || attachment.processSecret == null) {
+                attachment.processSecret = request.processSecret();
+            }
+            restartTimers(attachment, now);
+            rivalResponses = attachment.endRivalQueries(true);
             superseded = attachment.held;
             attachment.held = null;
-            if (events.isOwn(request.cursor())) {
+            if (events.isOwn(request.cursor()) && !isNewProcess) {
                 attachment.held = new HeldCall(
                         request,
                         new PendingReply<>(),
                         now + conditions.timings().interval().toNanos());
                 reply = attachment.held.reply();
             } else {
-                reply = Reply.of(response(key, request, conditions.cutOff(), now));
+                reply = Reply.of(response(key, request, conditions.cutOff(), false, now));
             }
         }
         if (superseded != null) {
             superseded.reply().fail(new RpcException("Another heartbeat has arrived for this node"));
         }
+        send(rivalResponses);
         return reply;
     }
 
-    @GuardedBy("this")
-    private Attachment attach(String key, HeartbeatRequest request) {
+    /**
+     * Responds to a process that is not admitted yet. Its heartbeat keeps a live node alive, because the agent may have
+     * restarted just before its time ran out, but changes nothing else.
+     *
+     * @throws RpcException if there is no memory for another agent
+     */
+    synchronized HeartbeatResponse receivePending(HeartbeatRequest request) {
+        String key = Names.lower(request.agent().name());
+        long now = clock.nanoTime();
         HeartbeatAgent row = members.row(key);
-        int wanted = request.leaving() ? HeartbeatAgent.LEFT : HeartbeatAgent.ALIVE;
-        AgentReport report = new AgentReport(request.agent(), wanted, HeartbeatAgent.indexOf(row));
+        if (row != null && HeartbeatAgent.statusOf(request.agent(), row) == HeartbeatAgent.ALIVE) {
+            Attachment own = attachmentOf(request.agent());
+            restartTimers(own == null ? attach(key, row.details(), false) : own, now);
+        }
+        return response(key, request, conditions.cutOff(), true, now);
+    }
+
+    @GuardedBy("this")
+    private void restartTimers(Attachment attachment, long now) {
+        attachment.expires = now + conditions.timings().expiry().toNanos();
+        attachment.overdueAt = now + conditions.timings().overdue().toNanos();
+        attachment.backlogTimeBefore = backlogTime;
+    }
+
+    @GuardedBy("this")
+    private @Nullable Attachment attachmentOf(AgentDetails agent) {
+        Attachment attachment = attached.get(Names.lower(agent.name()));
+        return attachment != null && attachment.report.agent().isSameAgent(agent) ? attachment : null;
+    }
+
+    /** A process that has asked to leave is no obstacle to the next one. */
+    synchronized Holder holder(AgentDetails agent, String processSecret) {
+        Attachment attachment = attachmentOf(agent);
+        if (attachment == null || attachment.processSecret == null) {
+            return Holder.NONE;
+        }
+        if (MessageDigest.isEqual(attachment.processSecret.getBytes(UTF_8), processSecret.getBytes(UTF_8))) {
+            return Holder.THIS_PROCESS;
+        }
+        return attachment.report.status() == HeartbeatAgent.LEFT ? Holder.NONE : Holder.ANOTHER_PROCESS;
+    }
+
+    /** Returns whether another process holds an agent and is running, which it shows by following an early response. */
+    synchronized Reply<Boolean> findRival(RivalQuery query) {
+        Attachment attachment = attachmentOf(query.agent());
+        if (attachment == null || holder(query.agent(), query.processSecret()) != Holder.ANOTHER_PROCESS) {
+            return Reply.of(false);
+        }
+        if (attachment.rivalQueries.isEmpty()) {
+            attachment.rivalQueries = new ArrayList<>();
+            attachment.rivalQueriesEnd =
+                    clock.nanoTime() + conditions.timings().patience().toNanos();
+            attachment.hasNews = true;
+        }
+        PendingReply<Boolean> found = new PendingReply<>();
+        attachment.rivalQueries.add(found);
+        return found;
+    }
+
+    @GuardedBy("this")
+    private Attachment attach(String key, AgentDetails agent, boolean leaving) {
+        HeartbeatAgent row = members.row(key);
+        int wanted = leaving ? HeartbeatAgent.LEFT : HeartbeatAgent.ALIVE;
+        AgentReport report = new AgentReport(agent, wanted, HeartbeatAgent.indexOf(row), false);
         Attachment attachment = attached.get(key);
         if (attachment == null) {
             if (!memory.tryReserve(AGENT_BYTES)) {
@@ -151,9 +249,11 @@ final class HeartbeatReceiver {
             }
             attachment = new Attachment(report);
             attached.put(key, attachment);
-        } else if (attachment.report.equals(report) && HeartbeatAgent.statusOf(request.agent(), row) == wanted) {
-            attachment.hasNews |= request.leaving();
+        } else if (attachment.report.equals(report) && HeartbeatAgent.statusOf(agent, row) == wanted) {
+            attachment.hasNews |= leaving;
             return attachment;
+        } else if (!attachment.report.agent().isSameAgent(agent)) {
+            attachment.processSecret = null;
         }
         attachment.report = report;
         queue(key, report);
@@ -216,20 +316,35 @@ final class HeartbeatReceiver {
                 if (held != null
                         && (now - held.until() >= 0
                                 || (hasNews(key, attachment, held) && early++ < MAX_EARLY_RESPONSES_PER_TICK))) {
-                    HeartbeatResponse response = response(key, held.request(), attachment.sentAway, now);
+                    HeartbeatResponse response = response(key, held.request(), attachment.sentAway, false, now);
                     responses.add(() -> held.reply().succeed(response));
                     attachment.held = null;
                     attachment.hasNews = false;
                 }
                 long extension = Math.min(backlogTime - attachment.backlogTimeBefore, Liveness.MAX_EXTENSION.toNanos());
-                if (now - attachment.expires >= extension) {
+                boolean hasExpired = now - attachment.expires >= extension;
+                if (hasExpired || now - attachment.rivalQueriesEnd >= 0) {
+                    responses.addAll(attachment.endRivalQueries(false));
+                }
+                if (hasExpired) {
                     all.remove();
                     memory.release(AGENT_BYTES);
-                    queue(key, new AgentReport(attachment.report.agent(), HeartbeatAgent.FAILED, 0));
+                    queue(key, new AgentReport(attachment.report.agent(), HeartbeatAgent.FAILED, 0, false));
+                } else if (now - attachment.overdueAt >= 0) {
+                    markOverdue(key, attachment);
                 }
             }
         }
-        responses.forEach(response -> Tasks.run("heartbeat_response", response));
+        send(responses);
+    }
+
+    @GuardedBy("this")
+    private void markOverdue(String key, Attachment attachment) {
+        AgentReport report = attachment.report;
+        if (report.status() == HeartbeatAgent.ALIVE && !report.overdue()) {
+            attachment.report = new AgentReport(report.agent(), report.status(), report.rowIndex(), true);
+            queue(key, attachment.report);
+        }
     }
 
     @GuardedBy("this")
@@ -238,7 +353,8 @@ final class HeartbeatReceiver {
     }
 
     @GuardedBy("this")
-    private HeartbeatResponse response(String key, HeartbeatRequest request, boolean cutOff, long now) {
+    private HeartbeatResponse response(
+            String key, HeartbeatRequest request, boolean cutOff, boolean pending, long now) {
         HeartbeatAgent row = members.row(key);
         ServerList servers = conditions.servers();
         return new HeartbeatResponse(
@@ -250,7 +366,10 @@ final class HeartbeatReceiver {
                 servers.hash(),
                 request.serversHash() == servers.hash() ? null : servers.servers(),
                 events.cursor(),
-                events.missedBy(key, request, now));
+                events.missedBy(key, request, now),
+                pending,
+                "",
+                Duration.ZERO);
     }
 
     /** Forgets all agents without reporting them as failed. Those with a held call are told to send a new heartbeat. */
@@ -258,16 +377,21 @@ final class HeartbeatReceiver {
         List<Runnable> responses = new ArrayList<>();
         synchronized (this) {
             for (Map.Entry<String, Attachment> entry : attached.entrySet()) {
+                responses.addAll(entry.getValue().endRivalQueries(false));
                 HeldCall held = entry.getValue().held;
                 if (held != null) {
-                    HeartbeatResponse response =
-                            response(entry.getKey(), held.request(), entry.getValue().sentAway, clock.nanoTime());
+                    HeartbeatResponse response = response(
+                            entry.getKey(), held.request(), entry.getValue().sentAway, false, clock.nanoTime());
                     responses.add(() -> held.reply().succeed(response));
                 }
             }
             memory.release((long) AGENT_BYTES * attached.size());
             attached.clear();
         }
+        send(responses);
+    }
+
+    private static void send(List<Runnable> responses) {
         responses.forEach(response -> Tasks.run("heartbeat_response", response));
     }
 

@@ -5,8 +5,6 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.heartbeat.AgentReports;
-import dev.praetor.model.heartbeat.HeartbeatRequest;
-import dev.praetor.model.heartbeat.HeartbeatResponse;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.model.heartbeat.ReportSession;
 import dev.praetor.server.cluster.ServerLinks;
@@ -72,16 +70,16 @@ final class HeartbeatReporter {
         this.executor = executor;
     }
 
-    /** Passes a heartbeat to the receiver, and starts to report if it is the first. Thread-safe. */
-    Reply<HeartbeatResponse> receive(HeartbeatRequest request) {
+    /** Runs a call that passes a heartbeat to the receiver, and starts to report if it is the first. Thread-safe. */
+    <T> T withReceiver(Supplier<T> call) {
         if (!running) {
             receiver.update(new HeartbeatReceiver.Conditions(timings.get(), serverList(), false));
         }
-        Reply<HeartbeatResponse> reply = receiver.receive(request);
+        T result = call.get();
         if (!running) {
             executor.execute(this::start);
         }
-        return reply;
+        return result;
     }
 
     private ServerList serverList() {

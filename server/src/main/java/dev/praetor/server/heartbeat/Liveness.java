@@ -52,6 +52,9 @@ final class Liveness {
         }
     }
 
+    /** @param awaited whether the agent has yet to return, so that the return of others extends its grace period */
+    private record Grace(long until, boolean awaited) {}
+
     /** An operator's request to treat an agent's failure as a leave. */
     private record Forced(boolean prune, long until) {}
 
@@ -62,11 +65,16 @@ final class Liveness {
     private final Map<String, Session> sessions = new HashMap<>();
 
     // These three are by lowercase name.
-    private final Map<String, Long> graceUntil = new HashMap<>();
+    private final Map<String, Grace> graces = new HashMap<>();
     private final Map<String, Forced> forced = new HashMap<>();
     private final Set<String> unsettled = new LinkedHashSet<>();
 
-    /** When an agent in its grace period last arrived at a server. */
+    private final MassSilence silence = new MassSilence();
+
+    /** Whether the current pause has kept an agent from failing. */
+    private boolean pausing;
+
+    /** When an awaited agent last arrived at a server. */
     private long lastReturn = Long.MIN_VALUE / 2;
 
     Liveness(Context context, Supplier<HeartbeatTimings> timings) {
@@ -76,7 +84,26 @@ final class Liveness {
 
     /** Starts an agent's grace period, or starts it again. */
     void expect(String name, long now) {
-        graceUntil.put(Names.lower(name), now + timings.get().expiry().toNanos());
+        String key = Names.lower(name);
+        graces.put(key, new Grace(now + timings.get().expiry().toNanos(), true));
+        observe(key, now);
+    }
+
+    /** Tells the pause whether a live agent is silent. */
+    private void observe(String key, long now) {
+        List<AgentReport> reports = reportsOf(key);
+        if (reports.stream().anyMatch(report -> report.status() == HeartbeatAgent.ALIVE && !report.overdue())) {
+            silence.heard(key);
+        } else if (isAlive(key) && reports.stream().noneMatch(report -> report.status() == HeartbeatAgent.LEFT)) {
+            silence.silent(key, now);
+        } else {
+            silence.forget(key);
+        }
+    }
+
+    private boolean isAlive(String key) {
+        HeartbeatAgent row = context.row(key);
+        return row != null && row.status() == HeartbeatAgent.ALIVE;
     }
 
     /** Starts a session, which replaces that server's previous one. */
@@ -98,10 +125,8 @@ final class Liveness {
         session.heardAt = now;
         for (AgentReport report : reports) {
             String key = Names.lower(report.agent().name());
-            if (report.status() == HeartbeatAgent.ALIVE
-                    && graceUntil.containsKey(key)
-                    && reportsOf(key).isEmpty()) {
-                lastReturn = now;
+            if (report.status() == HeartbeatAgent.ALIVE && !report.overdue()) {
+                arrived(key, now);
             }
             AgentReport previous = report.status() == HeartbeatAgent.FAILED
                     ? session.reports.remove(key)
@@ -110,9 +135,21 @@ final class Liveness {
                 // Two agents raced for a name, and the one whose report was replaced may have won.
                 expect(key, now);
             }
+            observe(key, now);
             unsettled.add(key);
         }
         return true;
+    }
+
+    /** The agent keeps the rest of its grace period, because the report may come from a server that it has left. */
+    private void arrived(String key, long now) {
+        Grace grace = graces.get(key);
+        if (grace != null && grace.awaited()) {
+            graces.put(key, new Grace(grace.until(), false));
+            if (isAlive(key) && reportsOf(key).isEmpty()) {
+                lastReturn = now;
+            }
+        }
     }
 
     /** Marks a failed agent as left. A live one is marked only if it fails within the expiry time, as in gossip. */
@@ -133,11 +170,16 @@ final class Liveness {
         return !unsettled.contains(Names.lower(name));
     }
 
+    /** Returns the number of silent agents that a pause covers, once it has kept one of them from failing. */
+    int pausedAgents() {
+        return pausing ? silence.sparedAgents() : 0;
+    }
+
     boolean hasSessions() {
         return !sessions.isEmpty();
     }
 
-    /** Ends the sessions of silent servers, and the grace periods that are over. */
+    /** Ends the sessions of silent servers, and the grace periods and the pause that are over. */
     void advance(long now) {
         HeartbeatTimings current = timings.get();
         for (Session session : List.copyOf(sessions.values())) {
@@ -146,18 +188,27 @@ final class Liveness {
                 session.reports.keySet().forEach(name -> expect(name, now));
             }
         }
+        MassSilence.Released released = silence.advance(now, current);
+        pausing &= silence.sparedAgents() > 0;
+        for (String key : released.agents()) {
+            unsettled.add(key);
+            if (released.recovered()) {
+                // The network works again, and the last agents need time to reconnect.
+                expect(key, now);
+            }
+        }
         boolean agentsAreReturning = now - lastReturn < current.expiry().toNanos() / 2;
         long cutoff = agentsAreReturning ? now - MAX_EXTENSION.toNanos() : now;
-        for (Iterator<Map.Entry<String, Long>> all = graceUntil.entrySet().iterator(); all.hasNext(); ) {
-            Map.Entry<String, Long> grace = all.next();
-            if (grace.getValue() <= cutoff) {
+        for (Iterator<Map.Entry<String, Grace>> all = graces.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<String, Grace> grace = all.next();
+            if (grace.getValue().until() <= (grace.getValue().awaited() ? cutoff : now)) {
                 unsettled.add(grace.getKey());
                 all.remove();
             }
         }
         forced.entrySet()
                 .removeIf(each -> each.getValue().until() <= now
-                        && !graceUntil.containsKey(each.getKey())
+                        && !graces.containsKey(each.getKey())
                         && !unsettled.contains(each.getKey()));
     }
 
@@ -200,11 +251,21 @@ final class Liveness {
                 return next(report.agent(), HeartbeatAgent.ALIVE, row);
             }
         }
-        return own.isEmpty() && !graceUntil.containsKey(key) ? next(row.details(), HeartbeatAgent.FAILED, row) : null;
+        if (!own.isEmpty() || graces.containsKey(key)) {
+            return null;
+        }
+        if (silence.isSpared(key) && !forced.containsKey(key)) {
+            pausing = true;
+            return null;
+        }
+        return next(row.details(), HeartbeatAgent.FAILED, row);
     }
 
     /** Returns the next row for a name without a live agent, or null if it stays. */
     private @Nullable HeartbeatAgent afterGone(String key, @Nullable HeartbeatAgent row) {
+        if (reportsOf(key).isEmpty()) {
+            silence.forget(key);
+        }
         List<AgentReport> current =
                 reportsOf(key).stream().filter(report -> isCurrent(report, row)).toList();
         for (AgentReport report : current) {

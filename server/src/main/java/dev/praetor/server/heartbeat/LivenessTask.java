@@ -3,6 +3,7 @@ package dev.praetor.server.heartbeat;
 import static dev.praetor.base.Lists.orEmpty;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -62,6 +63,7 @@ final class LivenessTask implements LeaderTask {
         final List<Waiter> waiters = new ArrayList<>();
         boolean ticking;
         boolean writing;
+        boolean paused;
         long nextReap;
         long nextAddition;
 
@@ -209,6 +211,15 @@ final class LivenessTask implements LeaderTask {
         }
         List<HeartbeatAgent> changes = current.liveness.changes(MAX_ROWS_PER_COMMAND, now >= current.nextAddition);
         current.writing = !changes.isEmpty();
+        int silent = current.liveness.pausedAgents();
+        if (silent > 0 && !current.paused) {
+            LOG.atWarn()
+                    .addKeyValue("silent", silent)
+                    .addKeyValue("max_pause", GoDuration.format(timings.get().maxPause()))
+                    .log("failures are paused because most agents without gossip went silent together; check the"
+                            + " network");
+        }
+        current.paused = silent > 0;
         return changes;
     }
 

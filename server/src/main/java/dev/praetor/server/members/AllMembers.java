@@ -12,6 +12,7 @@ import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.gossip.cluster.NoGossipTag;
 import dev.praetor.gossip.serf.SerfTimings;
+import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
@@ -128,6 +129,11 @@ public final class AllMembers implements Membership, PoolListener {
     /** Returns the row of an agent without gossip, or null. */
     public @Nullable HeartbeatAgent row(String name) {
         return HeartbeatStateModule.find(table, name);
+    }
+
+    /** Returns whether an agent without gossip has a row of its own, and is alive. */
+    public boolean isAlive(AgentDetails agent) {
+        return HeartbeatAgent.statusOf(agent, row(agent.name())) == HeartbeatAgent.ALIVE;
     }
 
     /** Returns the number of live pool members and stored agents, without listing them. */

@@ -6,8 +6,13 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.model.heartbeat.HeartbeatRequestBuilder;
+import dev.praetor.model.heartbeat.HeartbeatRequestCodec;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
 import dev.praetor.model.history.WriteOrigin;
+import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
@@ -111,9 +116,14 @@ final class Fleet implements AutoCloseable {
     }
 
     Agent join(AgentDetails details, String token, List<InetSocketAddress> configured) {
+        return join(details, token, configured, SERVERS);
+    }
+
+    Agent join(
+            AgentDetails details, String token, List<InetSocketAddress> configured, List<InetSocketAddress> learned) {
         Agent agent = new Agent(details, token);
         agents.add(agent);
-        agent.sender.setLearned(SERVERS);
+        agent.sender.setLearned(learned);
         agent.sender.addConfigured(configured);
         return agent;
     }
@@ -152,6 +162,16 @@ final class Fleet implements AutoCloseable {
         /** Whether only the load balancer can be reached. */
         boolean behindBalancer;
 
+        /** Whether its requests lack the fields that 0.5.0 does not have. */
+        boolean isOldRelease;
+
+        /** Runs when the sender would resolve its configured names again. */
+        Runnable onInterrupted = () -> {};
+
+        String token;
+        String tokenError = "";
+        boolean admitted;
+        boolean wasAdmitted;
         String certificate = "";
         boolean frozen;
         int status;
@@ -166,10 +186,12 @@ final class Fleet implements AutoCloseable {
 
         Agent(AgentDetails details, String token) {
             name = details.name();
+            this.token = token;
             sender = new HeartbeatSender(
                     "dc1",
                     details,
-                    new HeartbeatSender.Transport(this, () -> token, cluster.clock, cluster.timers, random, () -> {}),
+                    new HeartbeatSender.Transport(
+                            this, () -> this.token, cluster.clock, cluster.timers, random, () -> {}),
                     this);
         }
 
@@ -186,6 +208,9 @@ final class Fleet implements AutoCloseable {
         @Override
         public void responded(HeartbeatResponse response) {
             status = response.status();
+            tokenError = response.tokenError();
+            admitted = response.admits();
+            wasAdmitted |= admitted;
             error = "";
             response.events().forEach(event -> events.add(event.name()));
             if (leaving && status == HeartbeatAgent.LEFT) {
@@ -196,6 +221,12 @@ final class Fleet implements AutoCloseable {
         @Override
         public void failed(String reason) {
             error = reason;
+            admitted = false;
+        }
+
+        @Override
+        public void interrupted() {
+            onInterrupted.run();
         }
 
         @Override
@@ -203,7 +234,7 @@ final class Fleet implements AutoCloseable {
             calls++;
             boolean balanced = address.address().equals(BALANCER);
             int server = balanced ? backend() : SERVERS.indexOf(address.address());
-            boolean connects = balanced || !behindBalancer;
+            boolean connects = balanced || (server >= 0 && !behindBalancer);
             PendingReply<byte[]> reply = new PendingReply<>();
             target = server;
             inFlight = reply;
@@ -217,7 +248,10 @@ final class Fleet implements AutoCloseable {
                 servers[server]
                         .node
                         .calls()
-                        .call(method, body, new CallOrigin(BALANCER, false, WriteOrigin.UNKNOWN, certificate))
+                        .call(
+                                method,
+                                isOldRelease ? asOldRelease(body) : body,
+                                new CallOrigin(BALANCER, false, WriteOrigin.UNKNOWN, certificate))
                         .whenDone(outcome -> send(
                                 server,
                                 true,
@@ -227,6 +261,16 @@ final class Fleet implements AutoCloseable {
                                                 : outcome)));
             });
             return reply;
+        }
+
+        private static byte[] asOldRelease(byte[] body) {
+            HeartbeatRequest request = MsgpackReader.decode(body, HeartbeatRequestCodec.INSTANCE);
+            return MsgpackWriter.encode(
+                    HeartbeatRequestBuilder.from(request)
+                            .processSecret("")
+                            .admittedIndex(0)
+                            .build(),
+                    HeartbeatRequestCodec.INSTANCE);
         }
 
         private int backend() {

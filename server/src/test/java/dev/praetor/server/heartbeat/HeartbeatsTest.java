@@ -187,7 +187,7 @@ class HeartbeatsTest {
             agent.behindBalancer = balanced;
             agents.add(agent);
         }
-        fleet.advance(10);
+        fleet.advance(20);
         assertThat(agents).allMatch(agent -> fleet.health(agent.name).equals("passing"));
         return agents;
     }
@@ -221,7 +221,12 @@ class HeartbeatsTest {
             }
             faulty.advance(30);
             assertThat(faulty.everCritical).isEmpty();
-            agents.forEach(Agent::close);
+            agents.subList(0, 5).forEach(Agent::close);
+            faulty.advance(20);
+            assertThat(faulty.everCritical).hasSize(5);
+            agents.subList(5, 9).forEach(Agent::close);
+            faulty.advance(20);
+            agents.getLast().close();
             faulty.advance(20);
             assertThat(faulty.everCritical).hasSize(agents.size());
         }
@@ -241,6 +246,66 @@ class HeartbeatsTest {
         }
         fleet.advance(25);
         assertThat(fleet.everCritical).containsExactly("n0");
+    }
+
+    @Test
+    void agentsOnBadLinksDoNotHideADeathAfterAnElection() {
+        Agent victim = joined("victim");
+        List<Agent> flapping = IntStream.range(0, 4)
+                .mapToObj(number -> fleet.join("n" + number))
+                .toList();
+        fleet.advance(2);
+        flapping.forEach(Agent::close);
+        fleet.restartAll(5);
+        // Each gets a heartbeat through every 24 seconds, so one of them returns every 6.
+        for (int turn = 0; turn < 8; turn++) {
+            Agent brief = fleet.join(Fleet.details("n" + turn % 4, 2 + turn % 4), "", Fleet.SERVERS);
+            brief.isOldRelease = true;
+            brief.close();
+            fleet.advance(turn == 4 ? 4 : 6);
+            if (turn == 4) {
+                assertThat(fleet.health("victim")).isEqualTo("passing");
+                victim.close();
+                fleet.advance(2);
+            }
+        }
+        assertThat(fleet.health("victim")).isEqualTo("critical");
+    }
+
+    private static List<InetSocketAddress> deadAddresses(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> new InetSocketAddress("127.0.0.1", 9100 + number))
+                .toList();
+    }
+
+    @Test
+    void agentFindsAServerInTimeAmongManySilentAddresses() {
+        Agent web = fleet.join(Fleet.details("web", 1), "", List.of(), List.of(Fleet.SERVERS.get(1)));
+        fleet.advance(2);
+        List<InetSocketAddress> others = new ArrayList<>(deadAddresses(20));
+        others.addAll(Fleet.SERVERS.subList(1, 3));
+        web.sender.setLearned(others);
+        for (int round = 0; round < 6; round++) {
+            web.unreachable.clear();
+            web.unreachable.add(Fleet.SERVERS.indexOf(web.sender.server().address()));
+            fleet.advance(30);
+        }
+        assertThat(fleet.everCritical).isEmpty();
+    }
+
+    @Test
+    void agentLearnsItsLoadBalancersNewAddressAtTheFirstFailure() {
+        List<InetSocketAddress> old = new ArrayList<>(List.of(Fleet.SERVERS.get(1)));
+        Agent web = fleet.join(Fleet.details("web", 1), "", old, List.of());
+        fleet.advance(2);
+        old.addAll(deadAddresses(60));
+        web.sender.addConfigured(old);
+        web.onInterrupted = () -> web.sender.replaceConfigured(old, List.of(Fleet.BALANCER));
+        web.behindBalancer = true;
+        fleet.advance(14);
+        assertThat(web.sender.alternatives()).extracting(ServerAddress::address).containsExactly(Fleet.BALANCER);
+        assertThat(web.sender.server().address()).isEqualTo(Fleet.BALANCER);
+        assertThat(fleet.everCritical).isEmpty();
     }
 
     @Test
@@ -378,7 +443,7 @@ class HeartbeatsTest {
     void leaderIgnoresReportsThatNoServerConfirms() {
         Agent agent = joined("web");
         long index = members().row("web").modifyIndex();
-        List<AgentReport> leave = List.of(new AgentReport(Fleet.details("web", 1), HeartbeatAgent.LEFT, index));
+        List<AgentReport> leave = List.of(new AgentReport(Fleet.details("web", 1), HeartbeatAgent.LEFT, index, false));
         for (String server : List.of(TestCluster.id(agent.server()), "stranger")) {
             ReportSession forged = new ReportSession(server, "guess");
             assertThat(leader().rejection(HeartbeatMethods.REPORT, new AgentReports(forged, true, leave)))

@@ -69,6 +69,8 @@ class ReconnectStormTest {
                             0,
                             new EventCursor(epoch, 0),
                             Duration.ZERO,
+                            "",
+                            0,
                             new WriteRequest("")))
                     .whenDone(responses::add);
         }

@@ -72,6 +72,12 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     @GuardedBy("this")
     private boolean stopped;
+    /** Whether rounds end without reading or writing the catalog. */
+    @GuardedBy("this")
+    private boolean paused;
+    /** Whether a round has ended that way since the pause began. */
+    @GuardedBy("this")
+    private boolean skippedRound;
     /** Whether a round is running. */
     @GuardedBy("this")
     private boolean roundRunning;
@@ -180,6 +186,18 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         requestFullSync();
     }
 
+    /** Pauses syncing, or resumes it with a full sync if one was missed. May be called before {@link #start}. */
+    public void setPaused(boolean changed) {
+        synchronized (this) {
+            paused = changed;
+            if (paused || !skippedRound) {
+                return;
+            }
+            skippedRound = false;
+        }
+        requestFullSync();
+    }
+
     private void requestFullSync() {
         synchronized (this) {
             backlog.requestFullSync();
@@ -203,12 +221,22 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     private void beginRound() {
         Backlog.Round round;
+        boolean skip;
         synchronized (this) {
             if (stopped) {
                 return;
             }
             rerun = false;
             round = backlog.take();
+            skip = paused;
+            skippedRound |= skip;
+            if (skip) {
+                backlog.requestFullSync();
+            }
+        }
+        if (skip) {
+            endRound(round);
+            return;
         }
         runGuarded(round, () -> {
             if (round.fullSync()) {

@@ -153,7 +153,7 @@ class RpcRateLimiterTest {
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.name();
             boolean exempt = name.matches(
-                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|Server(Status|Settings)|Doctor|Recover.*|CompareReplicas|Replica(Report|Hashes)|.*Journal.*|.*Probes|Heartbeat|ReportAgents|ConfirmAgentReports)");
+                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|Server(Status|Settings)|Doctor|Recover.*|CompareReplicas|Replica(Report|Hashes)|.*Journal.*|.*Probes|Heartbeat|ReportAgents|ConfirmAgentReports|FindRivalAgent)");
             boolean writes = name.matches(
                             "Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|OfferSettings|Migration(Run|Back)|Rollback|EraseHistory|SetExpiringKey|ForceLeave.*)")
                     || !name.equals("Join.Renew")

@@ -109,6 +109,25 @@ class AntiEntropyTest {
     }
 
     @Test
+    void touchesNothingWhilePausedAndCatchesUpAtOnce() {
+        antiEntropy.setPaused(true);
+        service("web");
+        start();
+        assertThat(outcomes(antiEntropy.push())).hasSize(1);
+        timers.advance(Duration.ofMinutes(5));
+        assertThat(writes()).isEmpty();
+        assertThat(catalog.reads).isZero();
+        antiEntropy.setPaused(false);
+        assertThat(writes()).contains("+service web");
+
+        antiEntropy.setPaused(true);
+        local.update(snapshot -> snapshot.withoutService("web"));
+        assertThat(writes()).isEmpty();
+        antiEntropy.setPaused(false);
+        assertThat(writes()).containsExactly("-service web");
+    }
+
+    @Test
     void runsAFullSyncEveryOneToTwoMinutes() {
         service("web");
         start();

@@ -1,5 +1,7 @@
 package dev.praetor.agent.cluster;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -20,6 +22,7 @@ import dev.praetor.server.members.HeartbeatMembers;
 import dev.praetor.server.members.ServerMember;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +30,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +53,10 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
     private final AgentDetails agent;
     private final ServerAddresses addresses;
     private final HeartbeatView view;
+
+    /** Owned by {@link #blocking}. */
+    private final JoinEntries entries;
+
     private final Timers timers;
     private final Runnable onFailedRound;
 
@@ -63,11 +71,15 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
     private volatile @Nullable HeartbeatSender sender;
     private volatile Member self;
 
-    /** The entries of the last join, whose names are resolved again while no server responds. */
-    private volatile List<String> entries = List.of();
-
     private volatile boolean wasMember;
     private volatile String error = "";
+    private volatile @Nullable HeartbeatResponse lastResponse;
+
+    @GuardedBy("this")
+    private boolean admitted;
+
+    @GuardedBy("this")
+    private Consumer<Boolean> onAdmission = _ -> {};
 
     // Owned by the sender's executor.
     private List<InetSocketAddress> learned = List.of();
@@ -82,6 +94,8 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
         this.datacenter = datacenter;
         this.agent = agent;
         this.addresses = addresses;
+        this.entries =
+                new JoinEntries(addresses::resolve, (removed, added) -> sender().replaceConfigured(removed, added));
         this.timers = timers;
         this.onFailedRound = onFailedRound;
         this.view = new HeartbeatView(agent.name(), listener);
@@ -106,9 +120,34 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
         return error;
     }
 
+    /** Returns the last response, or null if there is none. */
+    public @Nullable HeartbeatResponse lastResponse() {
+        return lastResponse;
+    }
+
+    /**
+     * Tells one listener whether this process may change its node in the catalog, now and after each change. It may not
+     * while the leader does not track it, because nothing would remove its services if it died, or while it may be a
+     * clone. The listener must not block.
+     */
+    public synchronized void followAdmission(Consumer<Boolean> listener) {
+        onAdmission = listener;
+        listener.accept(admitted);
+    }
+
+    private synchronized void setAdmitted(boolean changed) {
+        if (admitted != changed) {
+            admitted = changed;
+            onAdmission.accept(changed);
+        }
+    }
+
     @Override
     public void responded(HeartbeatResponse response) {
         error = "";
+        warnAboutToken(response);
+        lastResponse = response;
+        setAdmitted(response.admits());
         view.update(response);
         if (response.servers() != null) {
             learn();
@@ -120,6 +159,18 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
             wasMember = true;
             completeJoins(new Outcome.Success<>(1));
             accepted.complete(Outcome.done());
+        }
+    }
+
+    private void warnAboutToken(HeartbeatResponse response) {
+        HeartbeatResponse previous = lastResponse;
+        if (!response.tokenError().isEmpty()
+                && (previous == null || previous.tokenError().isEmpty())) {
+            LOG.atWarn()
+                    .addKeyValue("error", response.tokenError())
+                    .addKeyValue(
+                            "fails_in", GoDuration.format(response.tokenGrace().truncatedTo(ChronoUnit.SECONDS)))
+                    .log("the servers reject the agent token; set a valid one, or this node will fail");
         }
     }
 
@@ -142,16 +193,24 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
             LOG.atError().addKeyValue("error", reason).log("no server accepts this agent's heartbeats; retrying");
         }
         error = reason;
+        setAdmitted(false);
         onFailedRound.run();
         view.disconnected();
         completeJoins(new Outcome.Failure<>(new PoolException(reason)));
         if (self.status() == MemberStatus.LEAVING) {
             left.fail(new PoolException(reason));
             finishLeave();
-        } else if (resolving.compareAndSet(false, true)) {
+        } else {
+            interrupted();
+        }
+    }
+
+    @Override
+    public void interrupted() {
+        if (resolving.compareAndSet(false, true)) {
             blocking.execute(() -> {
                 resolving.set(false);
-                sender().addConfigured(addresses.resolve(entries).addresses());
+                entries.refresh();
             });
         }
     }
@@ -176,18 +235,12 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
         if (sender == null || self.status() != MemberStatus.ALIVE) {
             return Reply.failed(new PoolException("the agent cannot join while it starts, or after it has left"));
         }
-        return Reply.by(blocking, () -> addresses.resolve(targets)).then(resolved -> {
-            if (!resolved.addresses().isEmpty() || entries.isEmpty()) {
-                entries = targets;
-            }
-            if (resolved.addresses().isEmpty()) {
-                return Reply.failed(new PoolException(String.join("; ", resolved.errors())));
-            }
-            PendingReply<Integer> joined = new PendingReply<>();
-            joins.add(joined);
-            sender().addConfigured(resolved.addresses());
-            return joined;
-        });
+        PendingReply<Integer> joined = new PendingReply<>();
+        // The first attempt may end before the lookup's result is handled, so the join must already be waiting.
+        return Reply.by(blocking, () -> entries.add(targets, () -> joins.add(joined)))
+                .then(resolved -> resolved.addresses().isEmpty()
+                        ? Reply.failed(new PoolException(String.join("; ", resolved.errors())))
+                        : joined);
     }
 
     /** Call only once. */

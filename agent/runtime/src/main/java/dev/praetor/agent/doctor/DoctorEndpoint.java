@@ -123,8 +123,9 @@ public record DoctorEndpoint(
         if (guard.aclsDisabled()) {
             return Reply.of(findings);
         }
-        Finding finding = advice.finding(
-                features.heartbeats().filter(each -> each.problem() != null).orElse(observed));
+        Finding finding = advice.finding(features.heartbeats()
+                .filter(each -> each.problem() == Problem.HEARTBEATS_FAILING)
+                .orElse(observed));
         HttpError unverified =
                 new HttpError(503, "Cannot check the token. " + finding.message() + ". " + finding.fix());
         return token.otherwise(_ -> Reply.failed(unverified)).map(permissions -> {

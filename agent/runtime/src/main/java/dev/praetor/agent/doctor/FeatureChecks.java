@@ -8,6 +8,7 @@ import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.join.EnrolledAgent;
 import dev.praetor.agent.join.MembershipJobs;
+import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
@@ -17,11 +18,13 @@ import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.heartbeat.HeartbeatResponse;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringQuery;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.PeeringMethods;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,11 +64,21 @@ public record FeatureChecks(
         }
         String node = config.node().name();
         String error = pool.error();
-        if (error.isEmpty() && pool.members().size() > 1) {
-            return Optional.of(Observation.ok("membership", node + " sends heartbeats to the servers"));
+        HeartbeatResponse response = pool.lastResponse();
+        if (!error.isEmpty() || response == null || pool.members().size() == 1) {
+            return Optional.of(Problem.HEARTBEATS_FAILING.observed("No server accepts the heartbeats of " + node + " ("
+                    + (error.isEmpty() ? "none has responded yet" : error) + ")"));
         }
-        return Optional.of(Problem.HEARTBEATS_FAILING.observed("No server accepts the heartbeats of " + node + " ("
-                + (error.isEmpty() ? "none has responded yet" : error) + ")"));
+        if (!response.tokenError().isEmpty()) {
+            return Optional.of(Problem.HEARTBEAT_TOKEN_REJECTED.observed(
+                    "The servers reject the agent token of " + node + " (" + response.tokenError()
+                            + "), so its heartbeats count for only another "
+                            + GoDuration.format(response.tokenGrace().truncatedTo(ChronoUnit.SECONDS))));
+        }
+        return Optional.of(Observation.ok(
+                "membership",
+                node + " sends heartbeats to the servers"
+                        + (response.admits() ? "" : ", and will sync its services once they have admitted it")));
     }
 
     private List<Observation> grpc(List<String> closedToPeers) {

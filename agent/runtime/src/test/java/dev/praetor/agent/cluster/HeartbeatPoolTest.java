@@ -15,10 +15,12 @@ import dev.praetor.gossip.PoolHub;
 import dev.praetor.model.heartbeat.AdvertisedServer;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
+import dev.praetor.model.heartbeat.HeartbeatResponseBuilder;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.heartbeat.client.HeartbeatSender;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -100,6 +102,25 @@ class HeartbeatPoolTest {
         assertThat(failedRounds).hasValue(1);
         respond(HeartbeatAgent.ALIVE);
         assertThat(pool.error()).isEmpty();
+    }
+
+    @Test
+    void agentMaySyncOnlyWhileTheLeaderTracksThisProcess() {
+        List<Boolean> changes = new ArrayList<>();
+        pool.followAdmission(changes::add);
+        respond(HeartbeatAgent.NONE);
+        pool.responded(HeartbeatResponseBuilder.from(HeartbeatViewTest.response(HeartbeatAgent.ALIVE, 1, SERVERS))
+                .pending(true)
+                .build());
+        assertThat(changes).containsExactly(false);
+        respond(HeartbeatAgent.ALIVE);
+        respond(HeartbeatAgent.ALIVE);
+        assertThat(changes).containsExactly(false, true);
+        pool.failed("Node name conflicts with another node");
+        assertThat(changes).containsExactly(false, true, false);
+        respond(HeartbeatAgent.ALIVE);
+        respond(HeartbeatAgent.FAILED);
+        assertThat(changes).containsExactly(false, true, false, true, false);
     }
 
     @Test

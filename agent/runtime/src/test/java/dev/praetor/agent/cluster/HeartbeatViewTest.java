@@ -42,7 +42,18 @@ class HeartbeatViewTest {
 
     static HeartbeatResponse response(int status, long index, List<AdvertisedServer> servers, RelayedEvent... events) {
         return new HeartbeatResponse(
-                status, index, false, Duration.ofSeconds(20), 7, 1, servers, EventCursor.NONE, List.of(events));
+                status,
+                index,
+                false,
+                Duration.ofSeconds(20),
+                7,
+                1,
+                servers,
+                EventCursor.NONE,
+                List.of(events),
+                false,
+                "",
+                Duration.ZERO);
     }
 
     private List<String> update(long index, List<AdvertisedServer> servers, RelayedEvent... events) {

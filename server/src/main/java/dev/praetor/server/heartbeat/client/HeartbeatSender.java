@@ -27,8 +27,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -43,7 +46,8 @@ import org.slf4j.event.Level;
  * Keeps an agent without gossip attached to a server, and sends the agent's other RPCs to the same one.
  *
  * <p>One heartbeat is always in flight, because the server holds it until the next is due. When it fails, or the server
- * says that it has no leader, the agent tries the next address. Other RPCs follow only once a server has responded there.
+ * says that it has no leader, the agent tries the next address. If the list is long, attempts at silent addresses overlap,
+ * and the first response ends the others. Other RPCs follow only once a server has responded.
  *
  * <p>The methods are thread-safe. The state is owned by a serial executor, which also runs the listener.
  */
@@ -69,6 +73,9 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     public interface Listener {
         void responded(HeartbeatResponse response);
 
+        /** Called at the first failure after a response, when the configured addresses may be out of date. */
+        default void interrupted() {}
+
         /** Called after each round in which no address worked. */
         void failed(String reason);
     }
@@ -93,6 +100,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     private final Listener listener;
     private final Executor executor = SerialExecutor.draining("heartbeat", Runnable::run);
     private final ServerCandidates candidates;
+    private final String processSecret = UUID.randomUUID().toString();
 
     /** The server that last responded. {@link #prefer} also sets it, because its caller retries a request at once. */
     private volatile @Nullable ServerAddress current;
@@ -108,11 +116,17 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     private HeartbeatTimings timings = HeartbeatTimings.DEFAULT;
     private EventCursor cursor = EventCursor.NONE;
     private long serversHash;
+    private long admittedIndex;
     private @Nullable Long firstResponseAt;
     private long lastResponseAt;
 
-    /** Cancels the call or the pause that is in progress. Null before the first attempt. */
-    private @Nullable Runnable cancel;
+    private final Map<InetSocketAddress, Reply<HeartbeatResponse>> inFlight = new HashMap<>();
+
+    /** Starts the next attempt. */
+    private Timers.Timeout timer = () -> {};
+
+    /** Whether the sender waits for an address. */
+    private boolean isIdle = true;
 
     private long attempt;
     private int failures;
@@ -137,8 +151,14 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     /** Adds addresses from the configuration, each of a server's port or of a load balancer. */
     public void addConfigured(List<InetSocketAddress> addresses) {
+        replaceConfigured(List.of(), addresses);
+    }
+
+    /** Like {@link #addConfigured}, and also removes the addresses that a name no longer has. */
+    public void replaceConfigured(List<InetSocketAddress> removed, List<InetSocketAddress> added) {
         executor.execute(() -> {
-            candidates.addConfigured(addresses);
+            candidates.removeConfigured(removed);
+            candidates.addConfigured(added);
             addressesChanged();
         });
     }
@@ -154,7 +174,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     private void addressesChanged() {
         learned = candidates.learned();
         configured = candidates.configured();
-        if (cancel == null) {
+        if (isIdle) {
             tryNext();
         }
     }
@@ -170,13 +190,28 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         });
     }
 
+    /** Does nothing if the next attempt must wait for one in flight, whose failure calls this again. */
     private void tryNext() {
-        InetSocketAddress address = candidates.next();
+        InetSocketAddress address = candidates.peek();
+        isIdle = address == null && inFlight.isEmpty();
         if (address == null) {
-            cancel = null;
-        } else {
-            send(serverAt(address), false);
+            return;
         }
+        if (inFlight.containsKey(address) || failures % candidates.size() + inFlight.size() >= candidates.size()) {
+            return;
+        }
+        candidates.next();
+        call(serverAt(address), false);
+        Duration stagger = candidates.stagger(timings);
+        if (stagger.compareTo(timings.patience()) < 0) {
+            tryNextAfter(stagger);
+        }
+    }
+
+    private void tryNextAfter(Duration pause) {
+        timer.cancel();
+        long number = attempt;
+        timer = transport.timers().schedule(pause, () -> ifCurrent(number, this::tryNext));
     }
 
     /** A server has one address however it was found, so that all calls share its connection. */
@@ -186,10 +221,15 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     /** @param held whether the server may hold the call; otherwise a frozen server is noticed sooner */
     private void send(ServerAddress server, boolean held) {
-        long number = nextAttempt();
+        nextAttempt();
+        call(server, held);
+    }
+
+    private void call(ServerAddress server, boolean held) {
         if (closed) {
             return;
         }
+        long number = attempt;
         HeartbeatRequest request = new HeartbeatRequest(
                 datacenter,
                 agent,
@@ -197,12 +237,14 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
                 serversHash,
                 held ? cursor : EventCursor.NONE,
                 lookback(),
+                processSecret,
+                admittedIndex,
                 new WriteRequest(transport.token().get()));
-        Duration timeout = held ? timings.interval().plus(timings.patience()) : timings.patience();
+        Duration timeout = held ? timings.overdue() : timings.patience();
         long deadline = transport.clock().nanoTime() + timeout.toNanos();
         Reply<HeartbeatResponse> reply =
                 Reply.defer(() -> client.call(server, HeartbeatMethods.HEARTBEAT, request, timeout));
-        cancel = reply::cancel;
+        inFlight.put(server.address(), reply);
         reply.whenDone(outcome -> ifCurrent(number, () -> {
             switch (outcome) {
                 case Outcome.Success<HeartbeatResponse>(HeartbeatResponse response) ->
@@ -213,10 +255,11 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         }));
     }
 
+    /** Ends the calls and the pause that are in progress. */
     private long nextAttempt() {
-        if (cancel != null) {
-            cancel.run();
-        }
+        inFlight.values().forEach(Reply::cancel);
+        inFlight.clear();
+        timer.cancel();
         return ++attempt;
     }
 
@@ -253,6 +296,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         members = response.members();
         timings = new HeartbeatTimings(response.timeout());
         cursor = response.cursor();
+        admittedIndex = response.admits() ? response.statusIndex() : 0;
         serversHash = response.serversHash();
         lastResponseAt = transport.clock().nanoTime();
         firstResponseAt = firstResponseAt == null ? lastResponseAt : firstResponseAt;
@@ -303,14 +347,17 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
                 .addKeyValue("server", server.hostAndPort())
                 .addKeyValue("error", cause.getMessage())
                 .log("heartbeat failed");
-        failures++;
+        inFlight.remove(server.address());
+        if (++failures == 1) {
+            Tasks.run("heartbeat_listener", listener::interrupted);
+        }
         // Timeouts are spread over the interval anyway, but all agents notice a closed connection at once.
         Duration pause = failures == 1 && !timedOut ? jitter(SPREAD_PER_MEMBER.multipliedBy(members)) : Duration.ZERO;
         if (failures % Math.max(1, candidates.size()) == 0) {
+            nextAttempt();
             pause = pause.plus(endRound());
         }
-        long number = nextAttempt();
-        cancel = transport.timers().schedule(pause, () -> ifCurrent(number, this::tryNext))::cancel;
+        tryNextAfter(pause);
     }
 
     private static String explain(Throwable cause) {

@@ -1,6 +1,8 @@
 package dev.praetor.server.heartbeat.client;
 
+import dev.praetor.model.heartbeat.HeartbeatTimings;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -23,6 +25,9 @@ final class ServerCandidates {
     /** Cloud auto-join finds new addresses whenever servers are replaced, so the oldest are dropped. */
     static final int MAX_CONFIGURED = 64;
 
+    /** Enough for a healthy server to respond, so that most attempts cost only one handshake. */
+    private static final Duration MIN_STAGGER = Duration.ofMillis(250);
+
     private final RandomGenerator random;
 
     // The next address to try comes first.
@@ -44,6 +49,11 @@ final class ServerCandidates {
         while (byAge.size() > MAX_CONFIGURED) {
             byAge.removeFirst();
         }
+        updateConfigured();
+    }
+
+    void removeConfigured(Collection<InetSocketAddress> addresses) {
+        addresses.forEach(byAge::remove);
         updateConfigured();
     }
 
@@ -88,17 +98,31 @@ final class ServerCandidates {
 
     /** Returns the address to try next, or null if there is none. */
     @Nullable
-    InetSocketAddress next() {
+    InetSocketAddress peek() {
         boolean learnedIsNext = learnedWorked ? attempts % 2 == 0 : attempts % 3 == 2;
-        attempts++;
         List<InetSocketAddress> order =
                 configured.isEmpty() || (learnedIsNext && !learned.isEmpty()) ? learned : configured;
-        if (order.isEmpty()) {
-            return null;
+        return order.isEmpty() ? null : order.getFirst();
+    }
+
+    /** Like {@link #peek}, and counts the address as tried. */
+    @Nullable
+    InetSocketAddress next() {
+        InetSocketAddress address = peek();
+        if (address != null) {
+            attempts++;
+            moveToEnd(address);
         }
-        InetSocketAddress address = order.getFirst();
-        moveToEnd(address);
         return address;
+    }
+
+    /**
+     * Returns how long an attempt may stay without a response before the next one starts beside it. A round then fits in
+     * the time that an agent has left when it gives up on its server. With up to three addresses, attempts do not overlap.
+     */
+    Duration stagger(HeartbeatTimings timings) {
+        Duration share = timings.patience().multipliedBy(3).dividedBy(Math.max(1, size()));
+        return share.compareTo(MIN_STAGGER) < 0 ? MIN_STAGGER : share;
     }
 
     /** Notes that a server responded at an address. When it stops doing so, others of the same kind are next. */

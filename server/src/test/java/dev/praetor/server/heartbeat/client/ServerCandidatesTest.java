@@ -3,6 +3,7 @@ package dev.praetor.server.heartbeat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.Seed;
+import dev.praetor.model.heartbeat.HeartbeatTimings;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Random;
@@ -37,6 +38,16 @@ class ServerCandidatesTest {
         assertThat(List.of(tried.get(1), tried.get(3), tried.get(5))).containsOnly(balancer);
         candidates.worked(balancer);
         assertThat(candidates.next()).isEqualTo(balancer);
+    }
+
+    @Test
+    void attemptsOverlapOnlyIfARoundWouldTakeTooLong() {
+        candidates.setLearned(ports(1, 4));
+        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).isEqualTo(HeartbeatTimings.DEFAULT.patience());
+        candidates.addConfigured(ports(4, 7));
+        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).hasMillis(1500);
+        candidates.addConfigured(ports(4, 68));
+        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).hasMillis(250);
     }
 
     @Test

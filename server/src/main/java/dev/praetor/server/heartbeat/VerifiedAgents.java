@@ -1,0 +1,134 @@
+package dev.praetor.server.heartbeat;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.Digests;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.state.table.Names;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The live agents whose token this server has verified, so that a later ACL problem does not fail them at once. There is
+ * at most one entry for each live row. Times are monotonic nanoseconds. Thread-safe.
+ */
+final class VerifiedAgents {
+
+    /** How long the heartbeats of a verified process still count once its token is rejected. */
+    static final Duration TOKEN_GRACE = Duration.ofMinutes(15);
+
+    /**
+     * Why a token is rejected, and how much longer its agent's heartbeats count.
+     *
+     * @param error empty if the token is not known to be rejected
+     */
+    record Grace(String error, Duration remaining) {
+        static final Grace NOT_NEEDED = new Grace("", Duration.ZERO);
+    }
+
+    private static final class Entry {
+        final byte[] process;
+        final byte[] token;
+
+        /** The last heartbeat before any rejection, so that a move back to this server starts no new grace period. */
+        long acceptedAt;
+
+        String error = "";
+
+        Entry(HeartbeatRequest request, long now) {
+            process = digest(request, request.processSecret());
+            token = digest(request, request.writeRequest().token());
+            acceptedAt = now;
+        }
+
+        boolean hasProcess(HeartbeatRequest request) {
+            return !request.processSecret().isEmpty()
+                    && MessageDigest.isEqual(process, digest(request, request.processSecret()));
+        }
+
+        boolean hasToken(HeartbeatRequest request) {
+            return MessageDigest.isEqual(
+                    token, digest(request, request.writeRequest().token()));
+        }
+    }
+
+    /** By lowercase name. */
+    @GuardedBy("this")
+    private final Map<String, Entry> entries = new HashMap<>();
+
+    private static byte[] digest(HeartbeatRequest request, String secret) {
+        String text = request.agent().id() + " " + request.agent().address() + " " + secret;
+        return Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String key(HeartbeatRequest request) {
+        return Names.lower(request.agent().name());
+    }
+
+    /** Notes that a heartbeat with a valid token came from the process that holds its node. */
+    synchronized void add(HeartbeatRequest request, long now) {
+        entries.put(key(request), new Entry(request, now));
+    }
+
+    /** Like {@link #add}, if the process is already known. Returns whether it was. */
+    synchronized boolean renew(HeartbeatRequest request, long now) {
+        Entry entry = entries.get(key(request));
+        boolean isKnown = entry != null && entry.hasProcess(request);
+        if (isKnown) {
+            add(request, now);
+        }
+        return isKnown;
+    }
+
+    /** Notes that a heartbeat's token was rejected. Returns whether that starts a grace period. */
+    synchronized boolean reject(HeartbeatRequest request, String error) {
+        Entry entry = entries.get(key(request));
+        if (entry == null || !(entry.hasProcess(request) || entry.hasToken(request))) {
+            return false;
+        }
+        boolean starts = entry.error.isEmpty() && entry.hasProcess(request);
+        entry.error = error;
+        return starts;
+    }
+
+    /** Returns whether a heartbeat may count although its token is not verified. */
+    synchronized boolean covers(HeartbeatRequest request, long now) {
+        return covering(request, now) != null;
+    }
+
+    /** Counts a heartbeat whose token is not verified. Returns null if it must not count. */
+    synchronized @Nullable Grace excuse(HeartbeatRequest request, long now) {
+        Entry entry = covering(request, now);
+        if (entry == null) {
+            return null;
+        }
+        if (entry.error.isEmpty()) {
+            entry.acceptedAt = now;
+            return Grace.NOT_NEEDED;
+        }
+        return new Grace(entry.error, TOKEN_GRACE.minusNanos(now - entry.acceptedAt));
+    }
+
+    /**
+     * A restarted process, or one from 0.5.0, can show only the same token. Others may have that too, so it is not enough
+     * for a leave, or once it was rejected.
+     */
+    @GuardedBy("this")
+    private @Nullable Entry covering(HeartbeatRequest request, long now) {
+        Entry entry = entries.get(key(request));
+        if (entry == null || now - entry.acceptedAt >= TOKEN_GRACE.toNanos()) {
+            return null;
+        }
+        return entry.hasProcess(request) || (entry.error.isEmpty() && !request.leaving() && entry.hasToken(request))
+                ? entry
+                : null;
+    }
+
+    /** Forgets an agent that is no longer alive. */
+    synchronized void remove(String name) {
+        entries.remove(Names.lower(name));
+    }
+}
