@@ -78,11 +78,13 @@ final class BodyMemory {
         }
 
         /**
-         * Like {@link #hold(long)}, for a share that holds only blocking queries. Unless they are too small to count,
-         * it also fails if they would leave too little room for short requests.
+         * Like {@link #hold(long)}, for a share that holds only blocking queries. It also fails if the share would
+         * grow into the room for short requests. A query that only replaces a finished one needs no more memory, so a burst
+         * of other requests does not interrupt a program's watches.
          */
         boolean holdWaiting(long bytes) {
-            if (bytes >= STEP && !hasRoomToWait(growth(bytes))) {
+            long delta = growth(bytes);
+            if (delta > 0 && !hasRoomToWait(delta)) {
                 rejected(client);
                 return false;
             }

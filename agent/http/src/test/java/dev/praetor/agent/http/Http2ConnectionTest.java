@@ -306,6 +306,28 @@ final class Http2ConnectionTest implements RequestAuditor {
     }
 
     @Test
+    void watchesAreRenewedWhileOtherRequestsFillThePool() {
+        Http2Fixture client = connect(WINDOW);
+        // Go beyond the first counted unit, so that a finished watch does not return it.
+        BodyMemory.Share other = memory.share(Http2Fixture.CLIENT);
+        while (other.hold(MEMORY) && other.hold(0)) {
+            client.get("/v1/wait?index=7");
+        }
+        client.get("/v1/wait?index=7");
+        client.get("/v1/wait?index=7");
+        int watches = parked.size();
+        other = takeTheRest();
+
+        for (int i = 0; i < watches; i++) {
+            parked.get(i).succeed(Responses.TRUE);
+            client.exchange();
+            assertThat(client.get("/v1/wait?index=8").statuses).isEmpty();
+        }
+        assertThat(parked).hasSize(2 * watches);
+        other.hold(0);
+    }
+
+    @Test
     void smallRequestsOverdrawAFullPoolUpToALimit() {
         Http2Fixture client = fillWithWatches("index=7");
         BodyMemory.Share other = takeTheRest();
@@ -472,6 +494,20 @@ final class Http2ConnectionTest implements RequestAuditor {
         }
         assertThat(stalled.statuses).containsExactly("408");
         assertThat(slow.data(1, true).body).hasToString("5");
+    }
+
+    @Test
+    void rejectsUnfinishedBodiesThatWouldFillTheHeap() {
+        List<Stream> unfinished = new ArrayList<>();
+        do {
+            unfinished.add(connect(WINDOW).put("/v1/length").data(MAX_BODY, false));
+        } while (unfinished.getLast().statuses.isEmpty() && unfinished.size() < 100);
+
+        assertThat(unfinished).hasSizeBetween(16, 20);
+        assertThat(unfinished.getLast().statuses).containsExactly("503");
+        assertThat(unfinished.getLast().body).startsWith("Too many large requests at once");
+        assertThat(connections.getLast().put("/v1/length").data(100, true).body).hasToString("100");
+        assertThat(unfinished.getFirst().data(0, true).body).hasToString("" + MAX_BODY);
     }
 
     @Test
