@@ -4,10 +4,8 @@ import dev.praetor.consensus.Member;
 import dev.praetor.migration.standby.Replies;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.RecoveryMethods;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.PeerCalls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -22,18 +20,11 @@ final class StandbyLag {
 
     /** Blocks until each server has applied what this one has now, does not respond, or has had enough time. */
     static void await(ServerContext context) throws InterruptedIOException {
-        ServerLinks links = context.tools().links();
-        if (links == null) {
-            return;
-        }
-        PeerClient client = new PeerClient(links.calls());
         long index = context.consensus().stats().appliedIndex();
         long started = context.clock().nanoTime();
         for (Member member : context.consensus().members()) {
-            ServerAddress server = links.servers().server(member.id());
-            while (server != null
-                    && !member.id().equals(context.settings().nodeId())
-                    && isBehind(client, server, index)
+            while (!member.id().equals(context.settings().nodeId())
+                    && isBehind(context.peers(), member.id(), index)
                     && context.clock().nanoTime() - started < MAX_WAIT.toNanos()) {
                 try {
                     Thread.sleep(INTERVAL);
@@ -44,10 +35,9 @@ final class StandbyLag {
         }
     }
 
-    private static boolean isBehind(PeerClient client, ServerAddress server, long index) {
+    private static boolean isBehind(PeerCalls peers, String id, long index) {
         try {
-            long applied = Replies.await(
-                            client.call(server, RecoveryMethods.STATUS, DCSpecificRequestCodec.ZERO, TIMEOUT))
+            long applied = Replies.await(peers.call(id, RecoveryMethods.STATUS, DCSpecificRequestCodec.ZERO, TIMEOUT))
                     .appliedIndex();
             return applied > 0 && applied < index;
         } catch (IOException unreachable) {

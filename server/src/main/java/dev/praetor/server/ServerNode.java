@@ -45,6 +45,7 @@ import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.probe.ProbeModule;
+import dev.praetor.server.route.PeerCalls;
 import dev.praetor.server.route.RpcCalls;
 import dev.praetor.server.route.StreamAdmission;
 import dev.praetor.server.route.WriteOrigins;
@@ -156,6 +157,7 @@ public final class ServerNode implements AutoCloseable {
                 new Proposals(consensus),
                 routing.tokens,
                 routing.datacenters.calls(),
+                new PeerCalls(consensus, tools.links()),
                 routing.replication,
                 writes.features(),
                 builtIn.heartbeats.members(),

@@ -14,6 +14,7 @@ import dev.praetor.server.journal.StampingConsensus;
 import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.phase.PhaseGate;
+import dev.praetor.server.route.PeerCalls;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.schema.Schema;
 
@@ -61,7 +62,7 @@ record WriteChain(
                 settings.nodeId(),
                 extensions.features(),
                 stamping,
-                links == null ? FeatureSource.NO_PEERS : new RpcFeatureSource(links.calls(), links.servers()::server),
+                links == null ? FeatureSource.NO_PEERS : new RpcFeatureSource(new PeerCalls(raft, links)),
                 new NodeNames(raft, tools.pools().lan(), settings),
                 clock,
                 tools.leaderExecutor());

@@ -108,4 +108,11 @@ class AsyncRulesTest {
                 .as("keep a PeerCalls instead of creating a client for each call")
                 .isEmpty();
     }
+
+    @Test
+    void onlyPeerCallsCallsAServerById() {
+        List<String> resolving = new ArrayList<>(classesWith("servers\\(\\)(\\.server\\(|::server\\b)"));
+        resolving.retainAll(classesWith("new PeerClient\\("));
+        assertThat(resolving).as("use ServerContext.peers()").containsExactly("PeerCalls");
+    }
 }

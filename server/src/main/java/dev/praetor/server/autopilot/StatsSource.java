@@ -1,13 +1,10 @@
 package dev.praetor.server.autopilot;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.operator.RaftStats;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.StatusMethods;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.feature.FeatureGate;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.PeerCalls;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,15 +23,9 @@ public interface StatsSource {
     Reply<Report> fetch(KnownServer server, Duration timeout);
 
     /** Returns a source that calls each server's RPC port. */
-    static StatsSource over(ServerLinks links) {
-        PeerClient client = new PeerClient(links.calls());
-        return (server, timeout) -> {
-            ServerAddress address = links.servers().server(server.id());
-            Reply<RaftStats> stats = address == null
-                    ? Reply.failed(new IllegalStateException("server address is unknown"))
-                    : client.call(address, StatusMethods.RAFT_STATS, Nothing.INSTANCE, timeout);
-            return stats.map(reported -> new Report(ServerStats.of(reported), List.of()));
-        };
+    static StatsSource over(PeerCalls peers) {
+        return (server, timeout) -> peers.call(server.id(), StatusMethods.RAFT_STATS, Nothing.INSTANCE, timeout)
+                .map(reported -> new Report(ServerStats.of(reported), List.of()));
     }
 
     /** Returns a source for a standalone server. Every request fails. */

@@ -5,15 +5,12 @@ import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.RecoveryMethods;
-import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
-import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /** Maintains the server's {@link ExpiryClock}. It must precede the modules whose leader tasks delete expired data. */
 public record ClockModule(ExpiryClock expiry) implements ServerModule {
@@ -27,23 +24,20 @@ public record ClockModule(ExpiryClock expiry) implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        ServerLinks links = context.tools().links();
         // The servers of an in-memory cluster share one clock.
-        if (links != null && context.consensus().recovery() != null) {
+        if (context.tools().links() != null && context.consensus().recovery() != null) {
             registry.leaderTask(
                     "clock_survey",
                     executor -> new ClockSurvey(
-                            () -> peerTimes(context, links), context.clock(), expiry, context.timers(), executor));
+                            () -> peerTimes(context), context.clock(), expiry, context.timers(), executor));
         }
     }
 
-    private static List<Reply<Long>> peerTimes(ServerContext context, ServerLinks links) {
-        PeerClient client = new PeerClient(links.calls());
+    private static List<Reply<Long>> peerTimes(ServerContext context) {
         return context.consensus().members().stream()
                 .filter(member -> !member.id().equals(context.settings().nodeId()))
-                .map(member -> links.servers().server(member.id()))
-                .filter(Objects::nonNull)
-                .map(address -> client.call(address, RecoveryMethods.STATUS, DCSpecificRequestCodec.ZERO, TIMEOUT)
+                .map(member -> context.peers()
+                        .call(member.id(), RecoveryMethods.STATUS, DCSpecificRequestCodec.ZERO, TIMEOUT)
                         .map(ServerStatus::wallMillis))
                 .toList();
     }

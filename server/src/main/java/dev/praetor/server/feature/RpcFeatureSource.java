@@ -5,38 +5,25 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.SupportedFeatures;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.FeatureMethods;
-import dev.praetor.rpc.CallClient;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.PeerCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Fetches a server's features from its RPC port. A release that lacks the method supports none. Thread-safe. */
 public final class RpcFeatureSource implements FeatureSource {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private final PeerClient client;
-    private final Function<String, @Nullable ServerAddress> addresses;
+    private final PeerCalls peers;
 
-    /**
-     * @param addresses resolves a node ID, or returns {@code null} if it is unknown
-     */
-    public RpcFeatureSource(CallClient client, Function<String, @Nullable ServerAddress> addresses) {
-        this.client = new PeerClient(client);
-        this.addresses = addresses;
+    public RpcFeatureSource(PeerCalls peers) {
+        this.peers = peers;
     }
 
     @Override
     public Reply<Set<String>> fetch(String id) {
-        ServerAddress address = addresses.apply(id);
-        if (address == null) {
-            return Reply.failed(new IllegalStateException("server address is unknown"));
-        }
-        return client.call(address, FeatureMethods.SUPPORTED, DCSpecificRequestCodec.ZERO, TIMEOUT)
+        return peers.call(id, FeatureMethods.SUPPORTED, DCSpecificRequestCodec.ZERO, TIMEOUT)
                 .map(response -> names(id, response))
                 .otherwise(cause ->
                         ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD ? Reply.of(Set.of()) : Reply.failed(cause));

@@ -12,12 +12,12 @@ import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.server.members.LanServers;
+import dev.praetor.server.route.PeerCalls;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
-import dev.praetor.server.route.PeerCalls;
 import dev.praetor.state.heartbeat.HeartbeatStateModule;
 import java.util.Objects;
 import java.util.UUID;
@@ -80,7 +80,7 @@ public final class HeartbeatModule implements ServerModule {
         AgentRules rules =
                 new AgentRules(context.datacenter(), context.consensus(), members, context.agentlessReserved());
         task = registry.leaderTask("heartbeats", executor -> new LivenessTask(context, rules, () -> timings, executor));
-        PeerCalls peers = new PeerCalls(context.consensus(), context.tools().links());
+        PeerCalls peers = context.peers();
         ReportCalls calls = new ReportCalls(context, task(), peers);
         LanServers servers = followPool(context);
         HeartbeatReporter reporter = new HeartbeatReporter(

@@ -13,6 +13,7 @@ import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.DatacenterCalls;
+import dev.praetor.server.route.PeerCalls;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.watch.Watches;
 import java.util.function.BooleanSupplier;
@@ -25,6 +26,7 @@ import java.util.function.UnaryOperator;
  * @param proposals writes client requests to the Raft log
  * @param tokens resolves a token other than the caller's
  * @param datacenters sends RPCs to other datacenters
+ * @param peers sends RPCs to the servers of this datacenter
  * @param replication the link to the primary datacenter
  * @param features reports which features the cluster supports; do not propose through it, which skips admission
  * @param members all agents of this datacenter, with and without gossip
@@ -43,6 +45,7 @@ public record ServerContext(
         Proposals proposals,
         TokenResolver tokens,
         DatacenterCalls datacenters,
+        PeerCalls peers,
         Replication replication,
         FeatureGate features,
         AllMembers members,

@@ -39,7 +39,7 @@ final class ProbeCalls {
     ProbeCalls(ServerContext context, ProbeWorker worker) {
         this.self = context.settings().nodeId();
         this.consensus = context.consensus();
-        this.peers = new PeerCalls(context.consensus(), context.tools().links());
+        this.peers = context.peers();
         this.worker = worker;
     }
 

@@ -9,7 +9,6 @@ import dev.praetor.model.replicas.HashRequest;
 import dev.praetor.model.replicas.HashResponse;
 import dev.praetor.protocol.ReplicaMethods;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.route.PeerCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +25,11 @@ final class Peers {
 
     private final ServerContext context;
     private final Function<String, HashResponse> local;
-    private final PeerCalls calls;
 
     /** @param local returns this server's response for a checkpoint ID */
     Peers(ServerContext context, Function<String, HashResponse> local) {
         this.context = context;
         this.local = local;
-        calls = new PeerCalls(context.consensus(), context.tools().links());
     }
 
     /** Sends one request to each server. Never fails. */
@@ -66,7 +63,8 @@ final class Peers {
         if (id.equals(context.settings().nodeId())) {
             return Reply.of(local.apply(checkpoint));
         }
-        return calls.call(id, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT)
+        return context.peers()
+                .call(id, ReplicaMethods.HASHES, new HashRequest(checkpoint), CALL_TIMEOUT)
                 .map(response ->
                         response.id().equals(id) ? response : HashResponse.failed(id, "another server has its address"))
                 .otherwise(cause -> Reply.of(HashResponse.failed(

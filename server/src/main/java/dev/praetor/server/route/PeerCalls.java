@@ -24,7 +24,10 @@ public final class PeerCalls {
     private final @Nullable ServerLinks links;
     private final @Nullable PeerClient client;
 
-    /** Creates an instance to keep, because each has a response cache. A standalone server has no {@code links}. */
+    /**
+     * Modules share {@code ServerContext.peers()}, because each instance has a response cache. A standalone server has no
+     * {@code links}.
+     */
     public PeerCalls(Consensus consensus, @Nullable ServerLinks links) {
         this.consensus = consensus;
         this.links = links;

@@ -11,6 +11,9 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.TestServer;
+import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.route.PeerCalls;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,9 +39,18 @@ class RpcFeatureSourceTest {
     private static Outcome<Set<String>> fetch(String id, Reply<byte[]> response) {
         ServerAddress address = new ServerAddress("dc1", "s1", new InetSocketAddress("127.0.0.1", 8300), false);
         List<Outcome<Set<String>>> outcome = new ArrayList<>();
-        new RpcFeatureSource(new FixedResponse(response), _ -> address)
-                .fetch(id)
-                .whenDone(outcome::add);
+        ServerLinks links = new ServerLinks(
+                new FixedResponse(response),
+                _ -> {
+                    throw CallFailedException.unconnected("snapshot connections are not supported in this test", null);
+                },
+                _ -> address,
+                null);
+        try (TestServer server = new TestServer()) {
+            new RpcFeatureSource(new PeerCalls(server.node.consensus(), links))
+                    .fetch(id)
+                    .whenDone(outcome::add);
+        }
         return outcome.getFirst();
     }
 

@@ -12,7 +12,6 @@ import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
-import dev.praetor.server.route.PeerCalls;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.history.HistoryStateModule;
 import java.nio.file.Path;
@@ -88,12 +87,7 @@ public final class HistoryModule implements ServerModule {
                                 "")
                         .map(applied -> Responses.unshared(applied.index())));
         String self = context.settings().nodeId();
-        JournalCopier copier = service.start(
-                self,
-                new RaftJournalPeers(
-                        self,
-                        context.consensus(),
-                        new PeerCalls(context.consensus(), context.tools().links())));
+        JournalCopier copier = service.start(self, new RaftJournalPeers(self, context.consensus(), context.peers()));
         registry.method(
                 HistoryMethods.COPY, (request, _) -> copier.serve(request).map(Responses::unshared));
         registry.method(

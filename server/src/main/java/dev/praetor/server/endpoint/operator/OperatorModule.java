@@ -61,7 +61,9 @@ public final class OperatorModule implements ServerModule {
                         context.consensus(),
                         context.datacenter(),
                         context.tools().serverRule()),
-                links == null ? StatsSource.noPeers() : StatsSource.over(links).withFeatures(context.features()),
+                links == null
+                        ? StatsSource.noPeers()
+                        : StatsSource.over(context.peers()).withFeatures(context.features()),
                 name -> forcedLeave.inBothPools(name, false).whenDone(_ -> {}),
                 context.settings().autopilot(),
                 context.clock(),
