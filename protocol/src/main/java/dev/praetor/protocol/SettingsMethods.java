@@ -32,5 +32,41 @@ public final class SettingsMethods {
             SettingsOfferCodec.INSTANCE,
             Codecs.BOOL);
 
+    /**
+     * Makes the leader replace the cluster's settings with a server's files, after calling {@link #CONFIRM_ADOPTION}.
+     * Returns whether the stored settings changed.
+     *
+     * <p>The caller checks {@link Feature#SETTINGS_ADOPT} for this method and the next two. The gate would reject them
+     * while a server is down, which is when servers are replaced.
+     */
+    public static final Method<SettingsOffer, Boolean> ADOPT = new Method<>(
+            "Praetor.AdoptSettings",
+            Feature.BASELINE,
+            PermissionRules.none(),
+            RateClass.WRITE,
+            Routing.open(_ -> ""),
+            SettingsOfferCodec.INSTANCE,
+            Codecs.BOOL);
+
+    /** Returns whether an operator is waiting for the receiving server's files to be adopted. */
+    public static final Method<SettingsOffer, Boolean> CONFIRM_ADOPTION = new Method<>(
+            "Praetor.ConfirmAdoption",
+            Feature.BASELINE,
+            PermissionRules.none(),
+            RateClass.READ,
+            Routing.open(_ -> ""),
+            SettingsOfferCodec.INSTANCE,
+            Codecs.BOOL);
+
+    /** Returns the index that a server must apply to have the current settings. Fails on a follower. */
+    public static final Method<Nothing, Long> INDEX = new Method<>(
+            "Praetor.SettingsIndex",
+            Feature.BASELINE,
+            PermissionRules.none(),
+            RateClass.READ,
+            Routing.open(_ -> ""),
+            new NothingCodec(),
+            Codecs.UINT64);
+
     private SettingsMethods() {}
 }

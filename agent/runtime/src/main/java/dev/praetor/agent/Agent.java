@@ -52,6 +52,7 @@ public final class Agent implements AutoCloseable {
         mesh = MeshModule.install(agent, http);
         gracefulLeave = new GracefulLeave(agent, local);
         new SelfDescription(agent, local.stats(), expiry).register(http, local, gracefulLeave);
+        new AdoptEndpoint(agent).register(http.guard());
         new DoctorEndpoint(agent.config, agent.tls, agent::pools, agent.clock, agent.timers, features, mesh.proxies())
                 .register(agent.routes, http.api(), http.guard());
         RemoteExec.register(events, agent.config, agent.router, agent.tokens::ofAgent, agent.blocking);

@@ -2,6 +2,7 @@ package dev.praetor.agent;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.agent.config.ClusterValues;
 import dev.praetor.agent.config.ComparedSettings;
 import dev.praetor.agent.config.ReportedSettings;
 import dev.praetor.agent.config.RuntimeConfig;
@@ -66,7 +67,7 @@ final class StandbySettings implements SettingsSources, SettingsGuard.Listener {
         RuntimeConfig current = agent.current();
         if (current != formatted) {
             formatted = current;
-            own = ComparedSettings.report(agent.config, current, Map.of(), false)
+            own = ComparedSettings.report(agent.config, current, ClusterValues.of(current.settings()), false)
                     .effectiveValues();
         }
         return own;

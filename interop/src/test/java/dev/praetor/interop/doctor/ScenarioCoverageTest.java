@@ -15,6 +15,7 @@ final class ScenarioCoverageTest {
         List<Problem> declared = Stream.of(
                         DoctorTest.class,
                         SingleServerDoctorTest.class,
+                        SettingsDoctorTest.class,
                         ReplicaDoctorTest.class,
                         DiskDoctorTest.class,
                         Class.forName("dev.praetor.interop.migration.DoctorWithConsulTest"))

@@ -74,6 +74,7 @@ final class OpenApiTest {
         GET    | praetor/search?q=web |
         PUT    | praetor/config?dry-run | [{"Kind": "service-defaults", "Name": "db"}]
         PUT    | praetor/remove | {"Node": "old"}
+        PUT    | praetor/settings/adopt |
         DELETE | praetor/history?kind=key&name=other |
         """)
     void describesResponsesThatNoTranscriptCovers(String method, String path, @Nullable String body)

@@ -119,8 +119,11 @@ public record Advice(Situation situation) {
             case SETTINGS_DIFFER ->
                 "Set the same value on every server, and run there: praetor reload. It says if a restart is needed";
             case SETTING_OVERRIDDEN ->
-                "Delete the setting from that server's files, and run there: praetor reload. To make its value the"
-                        + " cluster's, then add it again and reload";
+                "Delete the setting from that server's files, and run there: praetor reload. To apply those files to"
+                        + " the whole cluster instead, add -adopt";
+            case SETTING_NOT_RESTORED ->
+                write("If you need the setting, add it to a server's files. In either case, run on a server that has"
+                        + " all the cluster's settings in its files: praetor reload -adopt");
             case SETTING_UNUSABLE ->
                 write("That server's log has the reason. Set a valid value on a server, and run there: praetor reload");
 

@@ -63,6 +63,7 @@ public enum Problem {
     AGENTLESS_SUSPENDED("settings", "warn"),
     SETTINGS_DIFFER("settings", "warn"),
     SETTING_OVERRIDDEN("settings", "warn"),
+    SETTING_NOT_RESTORED("settings", "warn"),
     SETTING_UNUSABLE("settings", "warn"),
     /** The servers. */
     SERVER_NOT_REVOKED("certificates", "warn"),

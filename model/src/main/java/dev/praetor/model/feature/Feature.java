@@ -68,6 +68,9 @@ public record Feature(String name) {
     /** The settings that the cluster owns. */
     public static final Feature SETTINGS = new Feature("settings");
 
+    /** Adopting one server's files as the cluster's settings. It stores nothing that {@link #SETTINGS} does not. */
+    public static final Feature SETTINGS_ADOPT = new Feature("settings-adopt");
+
     /** The config entry fields that Consul added after 1.21.4, and HTTP/2 listeners of API gateways. */
     public static final Feature PROXY_OPTIONS = new Feature("proxy-options");
 

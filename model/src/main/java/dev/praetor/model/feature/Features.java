@@ -22,6 +22,7 @@ public final class Features {
             Feature.PEERING,
             Feature.SERVICE_LIST,
             Feature.SETTINGS,
+            Feature.SETTINGS_ADOPT,
             Feature.TTL,
             Feature.ZONES,
             Feature.OIDC,

@@ -50,6 +50,13 @@ public record SettingsFile(
         return OPT_OUT.equals(value) ? null : value;
     }
 
+    /** Returns the values that this file proposes, by setting name. */
+    public Map<String, String> proposals() {
+        Map<String, String> proposals = new TreeMap<>(values());
+        proposals.values().removeIf(OPT_OUT::equals);
+        return proposals;
+    }
+
     /** Returns the sorted names of the settings for which this file proposes another value than the cluster's. */
     public List<String> overriddenBy(Map<String, String> cluster) {
         return values().keySet().stream()

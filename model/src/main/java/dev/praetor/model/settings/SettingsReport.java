@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param agentlessSuspended whether it has cluster-owned instances but no settings for them
  * @param vaultIndex the modify index of the server's Vault CA configuration; 0 if it has none or is not migrating
  * @param vaultUnusable whether the server cannot use that configuration, such as for lack of a credential file
+ * @param removed the names of the settings that were removed from the cluster
+ * @param notRestored those of them that a restore has skipped
  */
 @GoStruct("SettingsReport")
 public record SettingsReport(
@@ -22,7 +24,9 @@ public record SettingsReport(
         @Nullable List<String> unusable,
         boolean agentlessSuspended,
         long vaultIndex,
-        boolean vaultUnusable) {
+        boolean vaultUnusable,
+        @Nullable List<String> removed,
+        @Nullable List<String> notRestored) {
 
     public static final SettingsReport EMPTY = new SettingsReport(null, null, null, false);
 
@@ -31,11 +35,32 @@ public record SettingsReport(
             @Nullable Map<String, String> overridden,
             @Nullable List<String> unusable,
             boolean agentlessSuspended) {
-        this(effective, overridden, unusable, agentlessSuspended, 0, false);
+        this(effective, overridden, unusable, agentlessSuspended, 0, false, null, null);
     }
 
     public SettingsReport withVault(long index, boolean isUnusable) {
-        return new SettingsReport(effective, overridden, unusable, agentlessSuspended, index, isUnusable);
+        return new SettingsReport(
+                effective, overridden, unusable, agentlessSuspended, index, isUnusable, removed, notRestored);
+    }
+
+    public SettingsReport withRemovals(StoredSettings stored) {
+        return new SettingsReport(
+                effective,
+                overridden,
+                unusable,
+                agentlessSuspended,
+                vaultIndex,
+                vaultUnusable,
+                List.copyOf(stored.removals().keySet()),
+                stored.notRestored());
+    }
+
+    public List<String> removedNames() {
+        return removed == null ? List.of() : removed;
+    }
+
+    public List<String> notRestoredNames() {
+        return notRestored == null ? List.of() : notRestored;
     }
 
     public Map<String, String> effectiveValues() {

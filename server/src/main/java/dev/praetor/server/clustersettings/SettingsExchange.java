@@ -11,8 +11,8 @@ import dev.praetor.model.settings.StoredSettings;
 import dev.praetor.protocol.SettingsMethods;
 import dev.praetor.protocol.settings.LocalSettings;
 import dev.praetor.server.module.ServerContext;
-import dev.praetor.server.route.PeerCalls;
 import dev.praetor.state.settings.SettingsStateModule;
+import dev.praetor.state.settings.SettingsTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,12 +34,10 @@ final class SettingsExchange {
     private final ServerContext context;
     private final LocalSettings local;
     private final SettingsOffer own;
-    private final PeerCalls calls;
 
     SettingsExchange(ServerContext context, LocalSettings local) {
         this.context = context;
         this.local = local;
-        calls = new PeerCalls(context.consensus(), context.tools().links());
         own = new SettingsOffer(
                 new SettingsFile(context.settings().nodeId(), local.installation(), local.file()),
                 UUID.randomUUID().toString());
@@ -46,6 +45,10 @@ final class SettingsExchange {
 
     LocalSettings local() {
         return local;
+    }
+
+    SettingsFile file() {
+        return own.file();
     }
 
     /** Returns the cluster's settings, including an edit on this server that is not stored yet. */
@@ -67,7 +70,7 @@ final class SettingsExchange {
         // An older leader would log an error for each attempt.
         return context.features()
                 .require(Feature.SETTINGS)
-                .then(_ -> calls.call(leadership.leaderId(), SettingsMethods.OFFER, own, TIMEOUT));
+                .then(_ -> context.peers().call(leadership.leaderId(), SettingsMethods.OFFER, own, TIMEOUT));
     }
 
     /** Returns whether this server has made an offer. */
@@ -78,17 +81,43 @@ final class SettingsExchange {
     /** Stores an offer once its server has confirmed it. The leader's file comes first, so it wins the first merge. */
     Reply<Boolean> accept(SettingsOffer offer, Supplier<SettingsState> states) {
         SettingsFile file = offer.file();
-        if (!context.consensus().leadership().leading()
-                || !peers().contains(file.server())
-                || file.bytes() > SettingsFile.MAX_BYTES) {
+        if (!admits(file)) {
             return Reply.of(false);
         }
         // Reading the state first makes the update fail if a newer file of that server overtakes this one.
         SettingsState state = states.get();
-        return calls.confirm(SettingsMethods.CONFIRM, offer, TIMEOUT)
+        return context.peers()
+                .confirm(SettingsMethods.CONFIRM, offer, TIMEOUT)
                 .then(confirmed -> confirmed
                         ? store(state, SettingsMerge.merge(settings(state), file), file.server())
                         : Reply.of(false));
+    }
+
+    /** Like {@link #accept}, but the offer replaces all settings. */
+    Reply<Boolean> acceptAdoption(SettingsOffer offer, Supplier<SettingsState> states) {
+        if (!admits(offer.file())) {
+            return Reply.of(false);
+        }
+        SettingsState state = states.get();
+        return context.peers()
+                .confirm(SettingsMethods.CONFIRM_ADOPTION, offer, TIMEOUT)
+                .then(confirmed -> confirmed ? adopt(state, offer.file()) : Reply.of(false));
+    }
+
+    /** Replaces all settings with those of a server's file. Call it on the leader. */
+    Reply<Boolean> adopt(SettingsState state, SettingsFile file) {
+        return store(state, SettingsMerge.adopt(settings(state), file), file.server());
+    }
+
+    /** Returns whether the stored settings are exactly those of this server's file. */
+    boolean isAdopted(SettingsState state) {
+        return state.updateTo(SettingsMerge.adopt(settings(state), own.file()), local::isExported) == null;
+    }
+
+    private boolean admits(SettingsFile file) {
+        return context.consensus().leadership().leading()
+                && peers().contains(file.server())
+                && file.bytes() <= SettingsFile.MAX_BYTES;
     }
 
     private Reply<Boolean> store(SettingsState state, StoredSettings merged, String source) {
@@ -104,6 +133,7 @@ final class SettingsExchange {
                     if (stored) {
                         logChanges(update, source);
                         logOverridden(update);
+                        logNotRestored(update);
                     }
                     return stored;
                 });
@@ -129,14 +159,41 @@ final class SettingsExchange {
      */
     private void logOverridden(SettingsUpdate update) {
         for (SettingsFile file : update.settings().files()) {
-            List<String> names = file.overriddenBy(update.settings().values());
-            if (!names.isEmpty() && !update.previous().files().contains(file)) {
-                LOG.atWarn()
-                        .addKeyValue("settings", String.join(", ", names))
-                        .addKeyValue("server", context.nodeNames().apply(file.server()))
-                        .log("A server's files differ from the cluster's settings, which still apply; to apply its"
-                                + " values, delete them and reload, then add them and reload again");
+            if (!update.previous().files().contains(file)) {
+                Map<Boolean, List<String>> byRemoval = file
+                        .overriddenBy(update.settings().values())
+                        .stream()
+                        .collect(Collectors.partitioningBy(update.settings().removals()::containsKey));
+                warn(
+                        file,
+                        byRemoval.getOrDefault(false, List.of()),
+                        "differ from the cluster's settings, which still apply");
+                warn(
+                        file,
+                        byRemoval.getOrDefault(true, List.of()),
+                        "have settings that were removed from the cluster, and stay removed");
             }
+        }
+    }
+
+    private void warn(SettingsFile file, List<String> names, String problem) {
+        if (!names.isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue("settings", String.join(", ", names))
+                    .addKeyValue("server", context.nodeNames().apply(file.server()))
+                    .log("A server's files " + problem + "; to apply its files, run praetor reload -adopt on it");
+        }
+    }
+
+    private static void logNotRestored(SettingsUpdate update) {
+        List<String> names = update.settings().notRestored().stream()
+                .filter(SettingsTable.parseExport(update.previousExport())::containsKey)
+                .toList();
+        if (!names.isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue("settings", String.join(", ", names))
+                    .log("A restored snapshot had settings that were removed from the cluster, and stay removed; to use"
+                            + " them, add them to a server's files and reload");
         }
     }
 

@@ -34,6 +34,7 @@ public final class SettingsModule implements ServerModule {
 
     private volatile SettingsState state = SettingsState.EMPTY;
     private volatile @Nullable ServerContext context;
+    private volatile @Nullable SettingsAdoption adoption;
 
     /** Null until the agent has passed its configuration. */
     private volatile @Nullable SettingsExchange exchange;
@@ -71,6 +72,16 @@ public final class SettingsModule implements ServerModule {
             SettingsExchange current = exchange;
             return Reply.of(Responses.unshared(current != null && current.confirms(offer)));
         });
+        SettingsAdoption created = new SettingsAdoption(context, () -> exchange);
+        adoption = created;
+        registry.method(SettingsMethods.ADOPT, (offer, _) -> {
+            SettingsExchange current = exchange;
+            return (current == null ? Reply.of(false) : current.acceptAdoption(offer, () -> state))
+                    .map(Responses::unshared);
+        });
+        registry.method(
+                SettingsMethods.CONFIRM_ADOPTION, (offer, _) -> Reply.of(Responses.unshared(created.confirms(offer))));
+        registry.method(SettingsMethods.INDEX, (_, _) -> created.leaderIndex().map(Responses::unshared));
         registry.onStart(() -> context.consensus().onLeadership(_ -> requestRound()));
         registry.beforeRaftStops(() -> stopped = true);
     }
@@ -86,15 +97,21 @@ public final class SettingsModule implements ServerModule {
         requestRound();
     }
 
+    public SettingsAdoption adoption() {
+        return Objects.requireNonNull(adoption);
+    }
+
     /** Returns whether the value of a setting that is in effect on this server is also the stored one. */
     public boolean isStored(String name) {
-        return Objects.equals(values.get(name), state.storedOrNone().values().get(name));
+        return Objects.equals(values.get(name), state.storedOrNone().value(name));
     }
 
     /** Describes this server's settings. The report is empty while the server starts. */
     public SettingsReport report() {
         SettingsExchange current = exchange;
-        return current == null ? SettingsReport.EMPTY : current.local().report(values);
+        return current == null
+                ? SettingsReport.EMPTY
+                : current.local().report(values).withRemovals(current.settings(state));
     }
 
     private void observe(StateReader snapshot) {

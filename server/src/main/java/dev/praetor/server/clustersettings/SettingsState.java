@@ -36,7 +36,7 @@ record SettingsState(
     StoredSettings with(SettingsFile own, Predicate<String> exported) {
         Map<String, String> restored = new TreeMap<>(SettingsTable.parseExport(export));
         restored.keySet().removeIf(exported.negate());
-        return SettingsMerge.merge(SettingsMerge.adopt(base(), restored, own), own);
+        return SettingsMerge.merge(SettingsMerge.restore(base(), restored, own), own);
     }
 
     private StoredSettings base() {
@@ -54,7 +54,7 @@ record SettingsState(
     /** Returns null if nothing needs to be written. A cluster without settings writes none, so it can be downgraded. */
     @Nullable
     SettingsUpdate updateTo(StoredSettings next, Predicate<String> exported) {
-        Map<String, String> values = new TreeMap<>(next.values());
+        Map<String, String> values = next.values();
         values.keySet().removeIf(exported.negate());
         String nextExport = SettingsTable.formatExport(values);
         boolean current = stored == null

@@ -36,17 +36,16 @@ final class Exclusions {
     /** Follows a command, whether it is new or a replay. */
     void follow(CommandChanges command) {
         if (command.command().request() instanceof SettingsUpdate update) {
-            follow(update.settings().values().get(HistorySettings.EXCLUDE_PREFIXES));
+            follow(update.settings().value(HistorySettings.EXCLUDE_PREFIXES));
         }
     }
 
-    /** Follows a Raft snapshot or a restore, whose list applies if the cluster has none. */
+    /** Follows a Raft snapshot or a restore, whose list applies unless the cluster has set or removed its own. */
     void follow(StateReader state) {
         StoredSettings stored = SettingsTable.stored(state);
-        String json = stored == null ? null : stored.values().get(HistorySettings.EXCLUDE_PREFIXES);
         follow(
-                json != null
-                        ? json
+                stored != null && stored.hasBlockOf(HistorySettings.EXCLUDE_PREFIXES)
+                        ? stored.value(HistorySettings.EXCLUDE_PREFIXES)
                         : SettingsTable.parseExport(SettingsTable.export(state)).get(HistorySettings.EXCLUDE_PREFIXES));
     }
 

@@ -39,13 +39,17 @@ final class SettingsCheck {
         differences(sorted).forEach(difference -> add.accept(Problem.SETTINGS_DIFFER, difference));
         sorted.forEach((node, report) -> {
             new TreeMap<>(report.overriddenValues())
-                    .forEach((name, value) -> add.accept(
-                            Problem.SETTING_OVERRIDDEN,
-                            overridden(
-                                    node, name, value, report.effectiveValues().getOrDefault(name, value))));
+                    .forEach((name, value) ->
+                            add.accept(Problem.SETTING_OVERRIDDEN, overridden(node, report, name, value)));
             report.unusableNames()
                     .forEach(name -> add.accept(Problem.SETTING_UNUSABLE, node + " cannot use the cluster's " + name));
         });
+        sorted.values().stream()
+                .flatMap(report -> report.notRestoredNames().stream())
+                .distinct()
+                .forEach(name -> add.accept(
+                        Problem.SETTING_NOT_RESTORED,
+                        "A restored snapshot had " + name + ", but it was removed from the cluster and stays removed"));
         String note = skipped.isEmpty() ? "" : " (not compared: " + String.join(", ", new TreeSet<>(skipped)) + ")";
         return problems.isEmpty()
                 ? List.of(Observation.ok(ID, "The settings of the responding servers agree" + note))
@@ -54,8 +58,12 @@ final class SettingsCheck {
                         .toList();
     }
 
-    /** Hidden values look the same although they differ. */
-    private static String overridden(String node, String name, String own, String cluster) {
+    private static String overridden(String node, SettingsReport report, String name, String own) {
+        if (report.removedNames().contains(name)) {
+            return "The files of " + node + " set " + name + ", but it was removed from the cluster and stays removed";
+        }
+        String cluster = report.effectiveValues().getOrDefault(name, own);
+        // Hidden values look the same although they differ.
         return own.equals(cluster)
                 ? "The files of " + node + " differ from the cluster's " + name + ", which applies"
                 : "The files of " + node + " set " + name + " to " + own + ", but the cluster's " + cluster

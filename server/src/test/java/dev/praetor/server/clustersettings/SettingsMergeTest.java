@@ -2,12 +2,15 @@ package dev.praetor.server.clustersettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.model.settings.Removal;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.StoredSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,7 +18,8 @@ class SettingsMergeTest {
 
     /**
      * A step is {@code SERVER=VALUE}, with {@code -} for no setting and {@code off} for an opt-out, or {@code !SERVER} for
-     * a departure. A capital letter is a replacement with the same node ID.
+     * a departure. A capital letter is a replacement with the same node ID. {@code SERVER:VALUE} is an adoption, and
+     * {@code *=VALUE} a restore.
      */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -39,15 +43,107 @@ class SettingsMergeTest {
         a=1 a=off               |
         a=1 b=- !a b=off        |
         a=1 !a b=off b=-        | 1
+        a=1 b=- !b b=2          | 2
+        a=1 b=2 !b b=3          | 3
+        a=1 b=2 !b !b b=2       | 1
+        a=1 b=2 !b a=2 b=-      | 2
+        a=1 b=2 !b a=2 !a b=-   |
+        a=1 b=off !b b=off      | 1
+        a=1 a=- b=1             |
+        a=1 a=- A=1             |
+        a=1 a=off b=1           |
+        a=1 b=1 !b a=- b=1      |
+        a=1 a=- a=1             | 1
+        a=1 a=- b=1 b=2         | 2
+        a=- *=1                 | 1
+        a=2 *=1                 | 2
+        a=1 a=- *=1             |
+        a=1 a=- *=1 a=2         | 2
+        a=1 b:2                 | 2
+        a=1 b=2 b:2 a=1         | 2
+        a=1 b:2 a=3             | 3
+        a=1 !a b:-              |
+        a=1 b:off               |
+        a=1 b:- a=1 *=1         |
+        a=1 b:- b=off           |
+        a=1 a=- b=1 b:1         | 1
         """)
-    void onlyAnEditChangesAValue(String steps, @Nullable String expected) {
-        StoredSettings stored = StoredSettings.NONE;
-        for (String step : steps.split(" ", -1)) {
-            stored =
-                    step.startsWith("!") ? without(stored, step.substring(1)) : SettingsMerge.merge(stored, file(step));
+    void onlyAnEditOrAdoptionChangesAValue(String steps, @Nullable String expected) {
+        assertThat(run(steps).values()).isEqualTo(expected == null ? Map.of() : Map.of("key", expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        a=- b:-             |
+        a=1 a=-             | REMOVED
+        a=1 a=- *=1         | NOT_RESTORED
+        a=1 a=- *=1 a=- b=1 | NOT_RESTORED
+        a=1 a=- *=1 a:-     | REMOVED
+        a=1 a=- *=1 a=1     |
+        """)
+    void remembersARemovalUntilTheSettingHasAValue(String steps, @Nullable Removal expected) {
+        assertThat(run(steps).removals()).isEqualTo(expected == null ? Map.of() : Map.of("key", expected));
+    }
+
+    @Test
+    void restoreDoesNotAddToABlockThatWasRemoved() {
+        SettingsFile empty = new SettingsFile("a", Map.of());
+        StoredSettings removed = SettingsMerge.merge(
+                SettingsMerge.merge(StoredSettings.NONE, new SettingsFile("a", Map.of("cleanup.x", "1"))), empty);
+
+        StoredSettings restored = SettingsMerge.restore(removed, Map.of("cleanup.y", "2", "other.z", "3"), empty);
+
+        assertThat(restored.values()).isEqualTo(Map.of("other.z", "3"));
+        assertThat(restored.notRestored()).containsExactly("cleanup.y");
+    }
+
+    /** The previous release sets a value without deleting its removal. */
+    @Test
+    void valueTakesPrecedenceOverAnEarlierRemoval() {
+        Map<String, String> entries = new TreeMap<>(run("a=1 a=-").settings());
+        entries.put("key", "2");
+        StoredSettings stored = new StoredSettings(entries, List.of());
+
+        assertThat(stored.removals()).isEmpty();
+        assertThat(SettingsMerge.merge(stored, file("b=-")).settings()).isEqualTo(Map.of("key", "2"));
+    }
+
+    @Test
+    void keepsNoReplacedCredentialOfADepartedServer() {
+        StoredSettings stored = run("a=old-secret b=- !a b:new-secret !a");
+
+        assertThat(stored.departedFiles())
+                .singleElement()
+                .satisfies(file -> assertThat(file.values().get("key")).doesNotContain("old-secret"));
+        assertThat(SettingsMerge.retain(stored, List.of("b"))).isEqualTo(stored);
+    }
+
+    @Test
+    void keepsTheFilesOfTheLatestDepartures() {
+        StoredSettings stored = run("z=1");
+        for (char server = 'a'; server <= 'j'; server++) {
+            stored = SettingsMerge.retain(SettingsMerge.merge(stored, file(server + "=-")), List.of("z"));
         }
 
-        assertThat(stored.values().get("key")).isEqualTo(expected);
+        assertThat(stored.departedFiles())
+                .extracting(SettingsFile::server)
+                .containsExactly("j", "i", "h", "g", "f", "e", "d", "c");
+    }
+
+    private static StoredSettings run(String steps) {
+        StoredSettings stored = StoredSettings.NONE;
+        for (String step : steps.split(" ", -1)) {
+            if (step.startsWith("!")) {
+                stored = without(stored, step.substring(1));
+            } else if (step.startsWith("*")) {
+                stored = SettingsMerge.restore(stored, file(step).values(), file("a=-"));
+            } else {
+                stored = step.contains(":")
+                        ? SettingsMerge.adopt(stored, file(step))
+                        : SettingsMerge.merge(stored, file(step));
+            }
+        }
+        return stored;
     }
 
     private static SettingsFile file(String step) {

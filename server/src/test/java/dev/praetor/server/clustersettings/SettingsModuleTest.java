@@ -2,6 +2,8 @@ package dev.praetor.server.clustersettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.settings.SettingsFile;
@@ -31,6 +33,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsModuleTest {
 
@@ -41,16 +45,18 @@ class SettingsModuleTest {
     /** Stands for the agent, whose configuration this module cannot see. */
     private static final class Agent implements LocalSettings {
 
+        private final String installation;
         private final Map<String, String> file;
         private Map<String, String> applied = Map.of();
 
-        Agent(Map<String, String> file) {
+        Agent(String installation, Map<String, String> file) {
+            this.installation = installation;
             this.file = file;
         }
 
         @Override
         public String installation() {
-            return "first";
+            return installation;
         }
 
         @Override
@@ -99,7 +105,10 @@ class SettingsModuleTest {
     }
 
     private static Agent configure(TestServer server, Map<String, String> file) {
-        Agent files = new Agent(file);
+        return configure(server, new Agent("first", file));
+    }
+
+    private static Agent configure(TestServer server, Agent files) {
         server.node.clusterSettings().configure(files);
         server.advance(Duration.ofSeconds(5));
         return files;
@@ -180,6 +189,7 @@ class SettingsModuleTest {
         for (String id : List.of(TestCluster.id(0), TestCluster.id(1), TestCluster.id(2), "stranger")) {
             SettingsOffer forged = new SettingsOffer(new SettingsFile(id, Map.of(SCHEDULE, "elsewhere")), "");
             assertThat(leader.call(SettingsMethods.OFFER, forged)).isFalse();
+            assertThat(leader.call(SettingsMethods.ADOPT, forged)).isFalse();
         }
         assertThat(isUsed(leader)).isFalse();
     }
@@ -214,6 +224,150 @@ class SettingsModuleTest {
             assertThat(rebuilt.applied).isEqualTo(Map.of(API, "true", CIDRS, "wide", "cleanup.x", "1"));
             assertThat(isUsed(empty)).isTrue();
             assertThat(kept.applied).isEqualTo(Map.of(API, "false", SCHEDULE, "own", "cleanup.x", "1"));
+        }
+    }
+
+    @Test
+    void restoreKeepsARemovedSettingOffAndReportsIt() {
+        try (TestServer earlier = new TestServer();
+                TestServer server = new TestServer()) {
+            configure(earlier, Map.of("cleanup.x", "1"));
+            configure(server, Map.of("cleanup.x", "1"));
+            Agent agent = configure(server, Map.of());
+
+            TestRestores.restore(earlier, server);
+
+            assertThat(agent.applied).isEmpty();
+            assertThat(SettingsTable.export(server.node.consensus().snapshot())).isEmpty();
+            assertThat(server.node.clusterSettings().report().notRestoredNames())
+                    .containsExactly("cleanup.x");
+
+            assertThat(adopt(server)).containsExactly(new Outcome.Success<>(Map.of()));
+            assertThat(server.node.clusterSettings().report().notRestoredNames())
+                    .isEmpty();
+            assertThat(server.node.clusterSettings().report().removedNames()).containsExactly("cleanup.x");
+        }
+    }
+
+    /** Returns a list that gets the outcome. */
+    private static <T> List<Outcome<T>> outcome(TestServer server, Reply<T> reply) {
+        List<Outcome<T>> outcome = new ArrayList<>();
+        reply.whenDone(outcome::add);
+        server.advance(Duration.ZERO);
+        return outcome;
+    }
+
+    private static List<Outcome<Map<String, String>>> adopt(TestServer server) {
+        return outcome(server, server.node.clusterSettings().adoption().adopt());
+    }
+
+    private static List<Outcome<Map<String, String>>> prepare(TestServer server) {
+        return outcome(server, server.node.clusterSettings().adoption().prepare());
+    }
+
+    private static String error(List<? extends Outcome<?>> outcome) {
+        assertThat(outcome).singleElement().isInstanceOf(Outcome.Failure.class);
+        return String.valueOf(((Outcome.Failure<?>) outcome.getFirst()).cause().getMessage());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void clusterAdoptsTheFileOfTheLeaderOrAFollower(int position) {
+        start();
+        List<TestServer> order = leaderFirst();
+        Map<String, String> old = Map.of(CIDRS, "old", SCHEDULE, "hourly");
+        configure(order.get(position), old);
+        Agent first = configure(order.get(1), old);
+        Agent second = configure(order.get(2 - position), old);
+        Agent source = configure(order.get(position), new Agent("replacement", Map.of(CIDRS, "new")));
+        assertThat(source.applied).isEqualTo(old);
+
+        assertThat(prepare(order.get(position))).containsExactly(new Outcome.Success<>(old));
+        assertThat(adopt(order.get(position))).containsExactly(new Outcome.Success<>(Map.of(CIDRS, "new")));
+
+        // The other servers' files still have the removed schedule, and one of them becomes the leader.
+        order.getFirst().close();
+        settle();
+        assertThat(List.of(first.applied, second.applied, source.applied)).containsOnly(Map.of(CIDRS, "new"));
+    }
+
+    @Test
+    void adoptionOutlastsTheLeader() {
+        start();
+        List<TestServer> order = leaderFirst();
+        configure(order.get(0), Map.of(CIDRS, "old"));
+        Agent other = configure(order.get(1), Map.of(CIDRS, "old"));
+        configure(order.get(2), Map.of(CIDRS, "new"));
+
+        order.getFirst().close();
+        List<Outcome<Map<String, String>>> prepared = prepare(order.get(2));
+        List<Outcome<Map<String, String>>> adopted = adopt(order.get(2));
+        assertThat(adopted).isEmpty();
+        settle();
+
+        assertThat(prepared).singleElement().isInstanceOf(Outcome.Success.class);
+        assertThat(adopted).containsExactly(new Outcome.Success<>(Map.of(CIDRS, "new")));
+        assertThat(other.applied).isEqualTo(Map.of(CIDRS, "new"));
+    }
+
+    @Test
+    void adoptionWithoutAQuorumFailsAndDoesNotHappenLater() {
+        start();
+        List<TestServer> order = leaderFirst();
+        configure(order.get(0), Map.of(CIDRS, "old"));
+        Agent source = configure(order.get(2), Map.of(CIDRS, "new"));
+        order.get(0).close();
+        order.get(1).close();
+
+        List<Outcome<Map<String, String>>> adopted = adopt(order.get(2));
+        cluster.timers.advance(Duration.ofMinutes(1));
+        assertThat(error(adopted)).startsWith("cannot confirm that the cluster has adopted the settings: ");
+
+        configure(cluster.start(servers.indexOf(order.get(1))), Map.of());
+        settle();
+        assertThat(order.get(2).node.consensus().leadership().leaderId()).isNotEmpty();
+        assertThat(source.applied).isEqualTo(Map.of(CIDRS, "old"));
+    }
+
+    @Test
+    void laggingServerCatchesUpBeforeItReadsTheOldValues() {
+        start();
+        TestServer lagging = leaderFirst().getLast();
+        configure(lagging, Map.of());
+        cluster.delay(servers.indexOf(lagging));
+        configure(leaderFirst().getFirst(), Map.of(SCHEDULE, "hourly"));
+
+        List<Outcome<Map<String, String>>> prepared = prepare(lagging);
+        assertThat(prepared).isEmpty();
+        cluster.resume(servers.indexOf(lagging));
+        settle();
+
+        assertThat(prepared).containsExactly(new Outcome.Success<>(Map.of(SCHEDULE, "hourly")));
+    }
+
+    @Test
+    void adoptionNamesAServerThatNeedsAnUpgrade() {
+        servers.add(cluster.start(0));
+        servers.add(cluster.start(1));
+        cluster.release = new ServerRelease(Set.of(Feature.SETTINGS), List.of());
+        start();
+        configure(servers.get(0), Map.of(API, "true"));
+
+        assertThat(error(prepare(servers.get(0)))).endsWith("\"settings-adopt\" requires an upgrade of server-2");
+    }
+
+    @Test
+    void adoptionAndRemovalUseNoNewFeature() {
+        try (TestServer server = new TestServer()) {
+            configure(server, Map.of());
+            assertThat(adopt(server)).containsExactly(new Outcome.Success<>(Map.of()));
+            assertThat(isUsed(server)).isFalse();
+
+            configure(server, Map.of(API, "true"));
+            configure(server, Map.of());
+            assertThat(prepare(server)).containsExactly(new Outcome.Success<>(Map.of()));
+            assertThat(UsedFeatures.contains(server.node.consensus().snapshot(), Feature.SETTINGS_ADOPT))
+                    .isFalse();
         }
     }
 

@@ -21,6 +21,7 @@ import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.settings.Removal;
 import dev.praetor.model.settings.SettingsUpdate;
 import dev.praetor.model.settings.StoredSettings;
 import dev.praetor.model.txn.TxnKVOp;
@@ -160,6 +161,23 @@ class JournalTest {
                     .containsExactly("other");
         }
         assertThat(storedValues()).contains("kept-value").doesNotContain("earlier-value", "later-value");
+    }
+
+    /** After a restore, the export is the snapshot's until the leader replaces it. */
+    @Test
+    void exportOfARestoredSnapshotDoesNotUndoTheRemovalOfTheExclusions() {
+        try (JournalFixture fixture = new JournalFixture(HistorySettings.IN_MEMORY, null)) {
+            StoredSettings removed =
+                    StoredSettings.NONE.withValues(Map.of(), Map.of(HistorySettings.EXCLUDE_PREFIXES, Removal.REMOVED));
+            String export = SettingsTable.formatExport(Map.of(HistorySettings.EXCLUDE_PREFIXES, "[\"app/\"]"));
+            fixture.apply(
+                    SettingsStateModule.UPDATE_SETTINGS, new SettingsUpdate(removed, export, StoredSettings.NONE, ""));
+            Exclusions exclusions = new Exclusions(HistorySettings.DEFAULT.excludePrefixes());
+
+            exclusions.follow(fixture.state());
+
+            assertThat(exclusions.current()).isEqualTo(HistorySettings.DEFAULT.excludePrefixes());
+        }
     }
 
     @Test

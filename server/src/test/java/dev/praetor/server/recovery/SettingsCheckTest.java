@@ -6,7 +6,9 @@ import dev.praetor.model.doctor.Advice;
 import dev.praetor.model.doctor.Diagnosis;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.Situation;
+import dev.praetor.model.settings.Removal;
 import dev.praetor.model.settings.SettingsReport;
+import dev.praetor.model.settings.StoredSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +48,19 @@ class SettingsCheckTest {
         assertThat(check(Map.of("a", report), Set.of()).message())
                 .isEqualTo("The files of a set agentless.max_checks to 9, but the cluster's 5 applies. The files of a"
                         + " differ from the cluster's snapshot_agent, which applies");
+    }
+
+    @Test
+    void namesRemovedSettingsThatAFileOrARestoreDidNotBringBack() {
+        StoredSettings stored = StoredSettings.NONE.withValues(
+                Map.of(), Map.of("snapshot_agent", Removal.REMOVED, "history.exclude_prefixes", Removal.NOT_RESTORED));
+        SettingsReport replacement =
+                report("deny", Map.of("snapshot_agent", "hidden")).withRemovals(stored);
+
+        assertThat(check(Map.of("a", replacement, "b", report("deny", Map.of()).withRemovals(stored)), Set.of())
+                        .message())
+                .containsOnlyOnce("The files of a set snapshot_agent, but it was removed from the cluster")
+                .containsOnlyOnce("A restored snapshot had history.exclude_prefixes, but it was removed");
     }
 
     @Test

@@ -36,9 +36,7 @@ record VirtualIpRanges(StateReader state, VirtualIpRange ipv4, VirtualIpRange ip
 
     /** Servers log an invalid value, which can only come from a snapshot or another release. */
     private static VirtualIpRange range(@Nullable StoredSettings stored, String setting, VirtualIpRange fallback) {
-        String text = stored == null
-                ? null
-                : SettingsTable.parseString(stored.values().get(setting));
+        String text = stored == null ? null : SettingsTable.parseString(stored.value(setting));
         try {
             return text == null ? fallback : VirtualIpRange.parse(setting, text);
         } catch (IllegalArgumentException invalid) {

@@ -83,9 +83,15 @@ public final class ClusterValues {
     /**
      * Replaces a server's values with the cluster's. They may come from a snapshot or another release, so each is
      * validated like a file's. The schedule is left to {@link SnapshotAgentConfig#embedded}, which needs the environment.
+     * A setting that the cluster lacks was removed from it, so it gets its default even if the server's files have it.
      */
     public static Inherited inherit(RuntimeConfig own, Map<String, String> values) {
         RuntimeConfig config = own;
+        for (Key<?> key : KEYS) {
+            if (own.settings().has(key) && !values.containsKey(key.name()) && !key.equals(ServerKeys.SNAPSHOT_AGENT)) {
+                config = config.withSettings(config.settings().with(key, null));
+            }
+        }
         Map<String, String> rejected = new TreeMap<>();
         for (Key<?> key : KEYS) {
             String json = values.get(key.name());

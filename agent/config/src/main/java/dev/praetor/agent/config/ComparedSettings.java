@@ -9,6 +9,7 @@ import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.agent.config.key.Scope;
 import dev.praetor.agent.config.key.TlsKeys;
 import dev.praetor.base.Digests;
+import dev.praetor.model.settings.SettingChange;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.SettingsReport;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Formats the settings that must be the same on all servers, so that equal settings have equal text. Pure. */
 public final class ComparedSettings {
@@ -61,13 +64,34 @@ public final class ComparedSettings {
                 effective, overridden, List.copyOf(inherited.rejected().keySet()), agentlessSuspended);
     }
 
+    /** Describes the differences between two versions of the cluster's values, sorted by name and without secrets. */
+    public static List<SettingChange> changes(Map<String, String> before, Map<String, String> after) {
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .map(name -> new SettingChange(name, showStored(before, name), showStored(after, name)))
+                .toList();
+    }
+
+    private static String showStored(Map<String, String> values, String name) {
+        String json = values.get(name);
+        if (json == null) {
+            return "";
+        }
+        return ClusterValues.isExported(name) ? shorten(json) : Secrets.HIDDEN;
+    }
+
     private static String show(RuntimeConfig config, Key<?> key) {
         return key.isSecret() ? Secrets.HIDDEN : text(resolved(config, key));
     }
 
-    /** A long value is cut short and gets a digest, so that a difference in the omitted part shows. */
     static String text(Object value) {
-        String text = ClusterValues.json(value instanceof String string ? Secrets.hide(string) : value);
+        return shorten(ClusterValues.json(value instanceof String string ? Secrets.hide(string) : value));
+    }
+
+    /** A long value is cut short and gets a digest, so that a difference in the omitted part shows. */
+    private static String shorten(String text) {
         if (text.length() <= MAX_LENGTH) {
             return text;
         }

@@ -10,6 +10,7 @@ import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.Scope;
 import dev.praetor.agent.config.key.ServerKeys;
+import dev.praetor.model.settings.SettingChange;
 import dev.praetor.model.settings.SettingsFile;
 import dev.praetor.model.settings.SettingsReport;
 import java.util.List;
@@ -102,6 +103,45 @@ class ScopesTest {
         assertThat(ComparedSettings.report(own, own, ClusterValues.of(own.settings()), false)
                         .overriddenValues())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("clusterKeys")
+    void settingThatTheClusterRemovedHasItsDefaultDespiteTheFile(Key<?> key) throws ConfigException {
+        RuntimeConfig own = ConfigFixture.dev(fileWith(key));
+
+        SettingsReport report = ComparedSettings.report(own, own, Map.of(), false);
+
+        assertThat(report.effectiveValues()).isEqualTo(ComparedSettings.of(ConfigFixture.dev("")));
+        assertThat(report.overriddenValues()).containsOnlyKeys(key.name());
+    }
+
+    @Test
+    void describesChangesWithoutSecrets() {
+        assertThat(ComparedSettings.changes(
+                        Map.of(
+                                "agentless.max_checks",
+                                "1",
+                                "agentless.agent_api",
+                                "true",
+                                "snapshot_agent",
+                                SECRET,
+                                "unknown",
+                                SECRET),
+                        Map.of(
+                                "agentless.max_checks",
+                                "2",
+                                "agentless.agent_api",
+                                "true",
+                                "snapshot_agent",
+                                SECRET + "2",
+                                "heartbeat_timeout",
+                                "\"5s\"")))
+                .containsExactly(
+                        new SettingChange("agentless.max_checks", "1", "2"),
+                        new SettingChange("heartbeat_timeout", "", "\"5s\""),
+                        new SettingChange("snapshot_agent", "hidden", "hidden"),
+                        new SettingChange("unknown", "hidden", ""));
     }
 
     @ParameterizedTest

@@ -34,16 +34,22 @@ public record Reload(Executor executor, Action action) implements Handler {
 
     @Override
     public Reply<Response> handle(Request request) {
+        return run().map(warnings -> withWarnings(Response.empty(), warnings));
+    }
+
+    /** Reloads the configuration, and returns the {@linkplain Action#warnings warnings}. */
+    public Reply<List<String>> run() {
         return Reply.by(executor, () -> {
             try {
                 action.reload();
-                List<String> warnings = action.warnings();
-                return warnings.isEmpty()
-                        ? Response.empty()
-                        : Response.empty().with("X-Praetor-Warning", String.join("; ", warnings));
+                return action.warnings();
             } catch (RuntimeException cause) {
                 throw new HttpError(500, String.valueOf(cause.getMessage()));
             }
         });
+    }
+
+    public static Response withWarnings(Response response, List<String> warnings) {
+        return warnings.isEmpty() ? response : response.with("X-Praetor-Warning", String.join("; ", warnings));
     }
 }

@@ -1,0 +1,90 @@
+package dev.praetor.interop.doctor;
+
+import static dev.praetor.interop.doctor.Doctor.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.interop.agent.ExternalProgram;
+import dev.praetor.interop.doctor.Doctor.Fix;
+import dev.praetor.model.doctor.Problem;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the cluster's settings through a new server, {@code reload -adopt} and a restore. */
+@Tag("slow")
+final class SettingsDoctorTest {
+
+    private static final String EXCLUSIONS = "history { exclude_prefixes = [\"private/\"] }\n";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    @Cures({Problem.SETTING_OVERRIDDEN, Problem.SETTING_NOT_RESTORED})
+    void adoptionReplacesAndRemovesSettings() throws Exception {
+        String snapshot = directory.resolve("before.snap").toString();
+        try (Node s1 = new Node(directory, "s1", "127.0.0.1");
+                Node s2 = new Node(directory, "s2", "127.0.0.2");
+                Node c1 = new Node(directory, "c1", "127.0.0.3")) {
+            s1.configure("role", "server = true\nbootstrap = true")
+                    .configure("settings", EXCLUSIONS + "agentless { max_checks = 1000 }\n" + schedule("old-bucket"))
+                    .start();
+            assertThat(s1.doctor().prepare("reload", "-adopt")).startsWith("Configuration reloaded.");
+            s1.doctor().prepare("snapshot", "save", snapshot);
+
+            s2.configure("role", "server = true")
+                    .configure("settings", "agentless { max_checks = 5000 }\n" + schedule("new-bucket"))
+                    .retryJoin(s1)
+                    .start();
+            s2.doctor().finds(Problem.SETTING_OVERRIDDEN, "-adopt");
+            eventually(() -> assertThat(s1.doctor().prepare("operator", "raft", "list-peers"))
+                    .contains("\ns2"));
+
+            s2.configure("edit", "heartbeat_timeout = \"1m\"");
+            assertThat(s2.doctor().run("reload", "-adopt").assertSuccess()).isEqualTo("""
+                Configuration reloaded. The cluster now uses this server's settings:
+                  agentless.max_checks: changed from 1000 to 5000
+                  heartbeat_timeout: added ("1m0s")
+                  history.exclude_prefixes: removed (was ["private/"])
+                  snapshot_agent: changed (hidden)
+                """);
+            assertThat(s2.doctor().run("reload", "-adopt").assertSuccess())
+                    .isEqualTo("Configuration reloaded. The cluster already uses this server's settings.\n");
+
+            Fix outdated = s1.doctor().finds(Problem.SETTING_OVERRIDDEN, "-adopt");
+            assertThat(outdated.message())
+                    .contains("The files of s1 set agentless.max_checks to 1000, but the cluster's 5000 applies")
+                    .contains("The files of s1 set history.exclude_prefixes, but it was removed from the cluster")
+                    .doesNotContain("files of s2", "bucket");
+            s1.configure("settings", "");
+            outdated.run();
+            outdated.clears();
+
+            s1.doctor().prepare("snapshot", "restore", snapshot);
+            Fix skipped = s2.doctor().finds(Problem.SETTING_NOT_RESTORED, "add it to a server's files");
+            assertThat(skipped.message()).contains("A restored snapshot had history.exclude_prefixes");
+            assertThat(skipped.run()).endsWith("The cluster already uses this server's settings.");
+            skipped.clears();
+
+            s2.configure("edit", "heartbeat_timeout = \"1s\"");
+            assertRejected(s2, "heartbeat_timeout");
+            assertRejected(c1.retryJoin(s1).start(), "\"c1\" is a client agent");
+        }
+    }
+
+    private static void assertRejected(Node node, String reason) {
+        ExternalProgram.Result result = node.doctor().run("reload", "-adopt");
+        assertThat(result.output()).startsWith("Error reloading: ").contains(reason);
+        assertThat(result.status()).isEqualTo(1);
+    }
+
+    private String schedule(String destination) {
+        return """
+            snapshot_agent {
+              embedded = true
+              backup_destinations { local_storage = [{ path = "%s" }] }
+            }
+            """.formatted(directory.resolve(destination));
+    }
+}
