@@ -373,24 +373,26 @@ final class SingleServerDoctorTest {
                     """.formatted(java.option(), mount, Executable.path()));
         Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
         Path role = Files.writeString(directory.resolve("role.json"), "{\"\\u0073erver\": true}");
-        Path settings = Files.writeString(directory.resolve("settings.hcl"), lease("9s"));
+        Path settings = Files.writeString(directory.resolve("settings.hcl"), "");
         List<String> flags = new ArrayList<>(List.of(
                 "-bootstrap", "-log-json", "-config-file=" + role, "-config-file=" + settings, "-data-dir=" + data));
 
         Fix options;
         Fix vulnerable;
         Path snapshot;
+        // A restore supplies only settings that the cluster has never had, so the snapshot comes from another cluster.
+        try (Node other = server().configure("settings", lease("9s")).start()) {
+            snapshot = snapshotWithShorterLease(other.doctor(), "9s", "1s");
+        }
         try (TestAgent server = TestAgent.start(launcher.toString(), directory, flags)) {
             assertThat(server.log())
                     .contains("is a server with a client agent's JVM options", "25.0.1, which has known");
             Doctor doctor = new Doctor(server.environment());
             options = doctor.finds(Problem.CLIENT_JVM_OPTIONS, "-server flag");
             vulnerable = doctor.finds(Problem.JAVA_VULNERABLE, "Upgrade to Java " + JavaRuntime.MINIMUM + " or later");
-            snapshot = snapshotWithShorterLease(doctor, "9s", "1s");
         }
         flags.add("-server");
         java.install(JavaRuntime.MINIMUM.toString());
-        Files.writeString(settings, "");
         try (TestAgent server = TestAgent.start(launcher.toString(), directory, flags)) {
             Doctor doctor = new Doctor(server.environment());
             options.clearsOn(doctor);
