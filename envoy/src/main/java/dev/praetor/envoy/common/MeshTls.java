@@ -49,7 +49,7 @@ public record MeshTls(String service, boolean sds) {
     }
 
     private Message upstreamSocket(Reader reader, String sni, List<String> spiffeIds, @Nullable Message trust) {
-        MeshDirectionalTLSConfig limits = TlsLimits.outgoing(reader);
+        MeshDirectionalTLSConfig limits = TlsLimits.read(reader).outgoing();
         List<Message> matchers =
                 spiffeIds.stream().map(id -> Message.of("exact", id)).toList();
         return socket(Message.any(TLS_PACKAGE + "UpstreamTlsContext")
@@ -65,7 +65,7 @@ public record MeshTls(String service, boolean sds) {
     public Message downstreamSocket(
             Reader reader, List<String> alpnProtocols, List<Message> clientMatchers, List<PeerBundle> peers) {
         Message trust = peers.isEmpty() ? null : rootsByTrustDomain(reader, peers);
-        MeshDirectionalTLSConfig limits = TlsLimits.incoming(reader);
+        MeshDirectionalTLSConfig limits = TlsLimits.read(reader).incoming();
         return socket(Message.any(TLS_PACKAGE + "DownstreamTlsContext")
                 .with(
                         "common_tls_context",

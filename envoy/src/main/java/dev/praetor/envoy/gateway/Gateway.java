@@ -73,7 +73,7 @@ public record Gateway(
     void addUpstream(String service, UpstreamSettings upstream) {
         MeshTls tls = new MeshTls(name(), proxySettings.sds());
         tls.secrets().forEach(manifest::add);
-        Caller caller = new Caller(tls, datacenter(), proxySettings.xdsFetchTimeout());
+        Caller caller = new Caller(tls, datacenter(), proxySettings.xdsFetchTimeout(), proxy.ipv6());
         ServiceUpstream key = new ServiceUpstream(service, chain(service, datacenter()), upstream, caller);
         manifest.attempt(
                 "service " + GoQuote.quote(service),

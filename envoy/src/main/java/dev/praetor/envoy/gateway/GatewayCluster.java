@@ -54,7 +54,7 @@ record GatewayCluster(Endpoints endpoints, Message fields, GatewaySettings.Diali
     public Resource compute(Reader reader) {
         return Resource.of(
                 this,
-                HostNames.cluster(reader, fields, endpoints, dialing.strictDns())
+                HostNames.cluster(reader, fields, endpoints, dialing.strictDns(), dialing.ipv6())
                         .orElseGet(() -> eds(fields, dialing)));
     }
 }

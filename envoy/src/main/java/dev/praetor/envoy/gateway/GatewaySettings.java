@@ -28,17 +28,19 @@ public record GatewaySettings(Map<String, ServiceAddress> bindAddresses, Dialing
      * How a mesh or terminating gateway opens connections.
      *
      * @param strictDns whether Envoy uses all addresses of a host name instead of the first
+     * @param ipv6 whether host names may resolve to IPv6 addresses
      * @param keepalive the TCP keepalive of connections that leave the datacenter or the mesh, or null
      * @param fetchTimeout how long Envoy waits for endpoints and routes; null for its default
      */
     public record Dialing(
             Duration connectTimeout,
             boolean strictDns,
+            boolean ipv6,
             @Nullable Message keepalive,
             @Nullable Duration fetchTimeout,
             @Nullable UpstreamLimits limits) {
         Dialing withLimits(@Nullable UpstreamLimits newLimits) {
-            return new Dialing(connectTimeout, strictDns, keepalive, fetchTimeout, newLimits);
+            return new Dialing(connectTimeout, strictDns, ipv6, keepalive, fetchTimeout, newLimits);
         }
     }
 
@@ -51,6 +53,7 @@ public record GatewaySettings(Map<String, ServiceAddress> bindAddresses, Dialing
         Dialing dialing = new Dialing(
                 timeout != null && timeout.isPositive() ? timeout : ProxySettings.DEFAULT_CONNECT_TIMEOUT,
                 values.string("envoy_dns_discovery_type").equalsIgnoreCase("strict_dns"),
+                proxy.ipv6(),
                 keepalive(values),
                 settings.xdsFetchTimeout(),
                 null);

@@ -82,7 +82,7 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
             List<HTTPMatch> matches = Lists.orEmpty(rule.matches());
             for (HTTPMatch match : matches.isEmpty() ? List.of(ANY_REQUEST) : matches) {
                 try {
-                    for (Message route : withoutDoubleSlash(action.with("match", RouteCheck.check(match(match))))) {
+                    for (Message route : withOneSlash(action.with("match", RouteCheck.check(match(match))))) {
                         rules.add(new Rule(
                                 match.path().value().length(),
                                 Lists.orEmpty(match.headers()).size(),
@@ -98,14 +98,22 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
     }
 
     /**
-     * Replacing the prefix {@code /v1} with {@code /} would turn {@code /v1/a} into {@code //a}, so an earlier route
-     * replaces {@code /v1/}. A regular expression could do the same, but Envoy limits its size.
+     * Envoy replaces a prefix literally, so a trailing slash on only one side would be doubled or lost. Replacing
+     * {@code /v1} with {@code /} would turn {@code /v1/a} into {@code //a}, and replacing {@code /} with {@code /api}
+     * would turn {@code /a} into {@code /apia}. Two routes avoid that. A regular expression could do the same, but
+     * Envoy limits its size.
      */
-    private static List<Message> withoutDoubleSlash(Message route) {
+    private static List<Message> withOneSlash(Message route) {
         String prefix = route.string("match.prefix");
-        return route.string("route.prefix_rewrite").endsWith("/") && !prefix.isEmpty() && !prefix.endsWith("/")
+        String replacement = route.string("route.prefix_rewrite");
+        if (prefix.isEmpty() || replacement.isEmpty() || prefix.endsWith("/") == replacement.endsWith("/")) {
+            return List.of(route);
+        }
+        return replacement.endsWith("/")
                 ? List.of(route.with("match.prefix", prefix + "/"), route)
-                : List.of(route);
+                : List.of(
+                        route.with("match.prefix", null).with("match.path", prefix),
+                        route.with("route.prefix_rewrite", replacement + "/"));
     }
 
     /** Requests all chains at once. Waiting for one after another would build the earlier rules again for each. */
@@ -148,7 +156,7 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
                         valueIf("exact", query.match(), query.value()),
                         valueIf("regex", query.match(), query.value())))
                 .toList();
-        return RouteMatches.of(new ServiceRouteMatch(new ServiceRouteHTTPMatch(
+        Message converted = RouteMatches.of(new ServiceRouteMatch(new ServiceRouteHTTPMatch(
                 valueIf("exact", path.match(), path.value()),
                 valueIf("prefix", path.match(), path.value()),
                 valueIf("regex", path.match(), path.value()),
@@ -156,6 +164,17 @@ record HttpRoute(String name, String datacenter) implements Derived<HttpRoute.Va
                 headers,
                 parameters,
                 match.method().isEmpty() ? List.of() : List.of(match.method()))));
+        return converted.with(
+                "headers",
+                converted.messages("headers").stream()
+                        .map(HttpRoute::includingMissing)
+                        .toList());
+    }
+
+    /** Without this, Envoy's inverted pattern would not match a request that lacks the header. */
+    private static Message includingMissing(Message header) {
+        boolean invertedPattern = Boolean.TRUE.equals(header.get("invert_match")) && header.get("string_match") != null;
+        return header.withIf(invertedPattern, "treat_missing_header_as_empty", true);
     }
 
     private static String valueIf(String expectedType, String type, String value) {

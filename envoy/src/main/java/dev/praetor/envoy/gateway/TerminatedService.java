@@ -95,7 +95,9 @@ record TerminatedService(
                     .withAll(fields);
             manifest.add(new FixedResource(
                     ResourceType.CLUSTER,
-                    Addresses.isIp(host) ? cluster.with("type", "STATIC") : HostNames.dns(cluster, false)));
+                    Addresses.isIp(host)
+                            ? cluster.with("type", "STATIC")
+                            : HostNames.dns(cluster, false, dialing.ipv6())));
             if (http) {
                 manifest.add(routes(reader, sni, resolver, false));
             }

@@ -65,7 +65,8 @@ public record ExportedChain(
                     + ": cannot forward one peer's traffic to the peer " + GoQuote.quote(target.peer()));
             return;
         }
-        Caller caller = new Caller(MeshTls.MESH_GATEWAY, datacenter, fetchTimeout);
+        // These clusters resolve no host names.
+        Caller caller = new Caller(MeshTls.MESH_GATEWAY, datacenter, fetchTimeout, false);
         Message cluster = Clusters.configure(
                 Clusters.service(name, resolver.connectTimeout(), caller),
                 UpstreamSettings.defaults("", ""),

@@ -19,18 +19,24 @@ public final class HostNames {
     private HostNames() {}
 
     /** Returns the cluster as a DNS cluster, or empty if no instance has a host name. */
-    public static Optional<Message> cluster(Reader reader, Message cluster, Endpoints endpoints, boolean strict) {
+    public static Optional<Message> cluster(
+            Reader reader, Message cluster, Endpoints endpoints, boolean strict, boolean ipv6) {
         return reader.get(new NamedEndpoint(endpoints))
-                .map(endpoint -> dns(cluster.with("eds_cluster_config", null), strict)
+                .map(endpoint -> dns(cluster.with("eds_cluster_config", null), strict, ipv6)
                         .with("load_assignment.cluster_name", endpoints.name())
                         .with("load_assignment.endpoints", List.of(Message.of("lb_endpoints", List.of(endpoint)))));
     }
 
-    /** Makes a DNS cluster. A strict one uses all addresses of a host name instead of the first. */
-    public static Message dns(Message cluster, boolean strict) {
+    /**
+     * Makes a DNS cluster.
+     *
+     * @param strict whether Envoy uses all addresses of a host name instead of the first
+     * @param ipv6 whether the proxy can use IPv6, which it then does for a name without an IPv4 address
+     */
+    public static Message dns(Message cluster, boolean strict, boolean ipv6) {
         return cluster.with("type", strict ? "STRICT_DNS" : "LOGICAL_DNS")
                 .with("dns_refresh_rate", DNS_REFRESH)
-                .with("dns_lookup_family", "V4_ONLY");
+                .with("dns_lookup_family", ipv6 ? "V4_PREFERRED" : "V4_ONLY");
     }
 
     /** The first healthy instance with a host name, or else an unhealthy one. A logical DNS cluster allows only one. */

@@ -51,7 +51,10 @@ public final class Outbound {
     public static Map<String, Input.Chain> add(
             Manifest.Builder manifest, Reader reader, Proxy proxy, ProxySettings settings, ListenerOptions options) {
         Caller caller = new Caller(
-                new MeshTls(proxy.service(), settings.sds()), proxy.datacenter(), settings.xdsFetchTimeout());
+                new MeshTls(proxy.service(), settings.sds()),
+                proxy.datacenter(),
+                settings.xdsFetchTimeout(),
+                proxy.ipv6());
         Explicit explicit = reader.get(new ExplicitUpstreams(
                 Objects.requireNonNullElse(proxy.config().upstreams(), List.of()), caller, options, proxy.ipv6()));
         manifest.addAll(explicit.manifest());

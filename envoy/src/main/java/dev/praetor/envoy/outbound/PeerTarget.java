@@ -2,7 +2,6 @@ package dev.praetor.envoy.outbound;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.FixedResource;
-import dev.praetor.envoy.common.MeshTls;
 import dev.praetor.envoy.input.ImportedService;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
@@ -55,7 +54,7 @@ public record PeerTarget(Input.Imported service) {
                         new Input.MeshGateways(caller.datacenter()),
                         caller.datacenter())
                 : remoteEndpoints(name);
-        manifest.add(new PeerCluster(cluster, caller.tls(), service.peer(), identity.get(), endpoints));
+        manifest.add(new PeerCluster(cluster, caller, service.peer(), identity.get(), endpoints));
         manifest.add(endpoints);
     }
 
@@ -90,7 +89,7 @@ public record PeerTarget(Input.Imported service) {
     }
 
     private record PeerCluster(
-            Message cluster, MeshTls tls, String peer, ImportedService.Identity identity, Endpoints endpoints)
+            Message cluster, Caller caller, String peer, ImportedService.Identity identity, Endpoints endpoints)
             implements ResourceKey {
 
         @Override
@@ -107,14 +106,16 @@ public record PeerTarget(Input.Imported service) {
         public Resource compute(Reader reader) {
             Input.BundleOfPeer key = new Input.BundleOfPeer(peer);
             PeerBundle bundle = reader.get(key).orElseThrow(() -> UnavailableException.waitingFor(key));
-            Message discovered = endpoints.gateways() == null
-                            && cluster.string("type").equals("EDS")
-                    ? HostNames.cluster(reader, cluster, endpoints, false).orElse(cluster)
-                    : cluster;
+            Message discovered =
+                    endpoints.gateways() == null && cluster.string("type").equals("EDS")
+                            ? HostNames.cluster(reader, cluster, endpoints, false, caller.ipv6())
+                                    .orElse(cluster)
+                            : cluster;
             return Resource.of(
                     this,
                     discovered.with(
-                            "transport_socket", tls.peerSocket(reader, identity.sni(), identity.spiffeIds(), bundle)));
+                            "transport_socket",
+                            caller.tls().peerSocket(reader, identity.sni(), identity.spiffeIds(), bundle)));
         }
     }
 }

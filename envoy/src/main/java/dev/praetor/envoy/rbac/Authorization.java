@@ -204,8 +204,10 @@ public final class Authorization {
     /** Returns the requests for which an intention's permissions override the default policy. */
     private List<Message> exceptedRequests(IntentionRule rule) {
         return PermissionOrder.exceptions(rule.permissions().stream()
-                .map(permission ->
-                        new PermissionOrder.Step(RequestMatchers.of(permission.http()), exception(permission)))
+                .map(permission -> new PermissionOrder.Step(
+                        RequestMatchers.of(
+                                permission.http(), !permission.action().equals(ALLOW)),
+                        exception(permission)))
                 .toList());
     }
 

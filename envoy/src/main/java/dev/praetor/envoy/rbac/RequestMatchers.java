@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class RequestMatchers {
     private RequestMatchers() {}
 
-    static Message of(@Nullable IntentionHTTPPermission http) {
+    /** @param denies whether the permission denies the requests that it matches */
+    static Message of(@Nullable IntentionHTTPPermission http, boolean denies) {
         if (http == null) {
             return Logic.ALWAYS;
         }
@@ -27,8 +28,7 @@ final class RequestMatchers {
             criteria.add(Message.of("url_path.path.safe_regex.regex", http.pathRegex()));
         }
         for (IntentionHTTPHeaderPermission header : Lists.orEmpty(http.header())) {
-            criteria.add(Message.of(
-                    "header", value(header).with("name", header.name()).with("invert_match", header.invert())));
+            criteria.add(header(header, denies));
         }
         List<String> methods = Lists.orEmpty(http.methods());
         if (!methods.isEmpty()) {
@@ -36,6 +36,19 @@ final class RequestMatchers {
                     .with("header.string_match.safe_regex.regex", String.join("|", methods)));
         }
         return Logic.PERMISSIONS.allOf(criteria);
+    }
+
+    /**
+     * In Envoy, an inverted pattern does not match a missing header, so a caller could avoid a deny by omitting it. An
+     * allow keeps that behavior, because it would otherwise admit requests that Consul denies.
+     */
+    private static Message header(IntentionHTTPHeaderPermission header, boolean denies) {
+        Message matcher = value(header).with("name", header.name()).with("invert_match", header.invert());
+        if (!denies || !header.invert() || matcher.get("string_match") == null) {
+            return Message.of("header", matcher);
+        }
+        Message missing = matcher.with("string_match", null).with("present_match", true);
+        return Logic.PERMISSIONS.anyOf(List.of(Message.of("header", matcher), Message.of("header", missing)));
     }
 
     /** Validation allows exactly one criterion, so a header without a pattern is tested for presence. */

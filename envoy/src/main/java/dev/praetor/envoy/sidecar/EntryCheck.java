@@ -4,6 +4,7 @@ import dev.praetor.base.Lists;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.common.TlsLimits;
 import dev.praetor.envoy.extension.Extensions;
 import dev.praetor.envoy.outbound.ChainRoutes;
 import dev.praetor.envoy.outbound.RouteCheck;
@@ -17,6 +18,8 @@ import dev.praetor.model.catalog.EnvoyExtension;
 import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.entry.MeshConfigEntry;
+import dev.praetor.model.config.entry.MeshTLSConfig;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.UpstreamConfig;
@@ -29,7 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the extensions, escape hatches and routes in a config entry that no proxy could use. */
+/** Finds the settings in a config entry that no proxy could use. */
 public final class EntryCheck {
     private final List<String> errors = new ArrayList<>();
 
@@ -52,8 +55,18 @@ public final class EntryCheck {
                     Lists.orEmpty(splitter.splits()),
                     split -> ChainRoutes.headers("request", split.requestHeaders())
                             .withAll(ChainRoutes.headers("response", split.responseHeaders())));
+        } else if (entry instanceof MeshConfigEntry mesh) {
+            check.handshake(mesh.tls());
         }
         return List.copyOf(check.errors);
+    }
+
+    private void handshake(@Nullable MeshTLSConfig tls) {
+        String error = TlsLimits.error(tls);
+        if (!error.isEmpty()) {
+            errors.add("proxies cannot connect to each other with TLS.Incoming and TLS.Outgoing: " + error
+                    + "; make both directions agree");
+        }
     }
 
     /** Reports only the first error. The meter bounds the cost of compiling regular expressions. */

@@ -35,8 +35,14 @@ class MeshTlsTest {
         'Incoming': {MIN}, 'Outgoing': {'ECDHCurves': ['X25519']}    | true  | HYBRID  | TLSv1_3 [X25519]
         'Incoming': {MIN}, 'Outgoing': {'TLSMaxVersion': 'TLSv1_2'}  | true  | HYBRID  | TLSv1_2 null
         'Incoming': {'TLSMinVersion': 'TLSv1_2'}                     | true  | null    | null null
+        'Incoming': {'ECDHCurves': ['X25519MLKEM768']}               | true  | [X25519MLKEM768] | TLSv1_3 [X25519MLKEM768, P-256]
+        'Incoming': {MIN, 'ECDHCurves': ['X25519MLKEM768']}          | false | [X25519MLKEM768] | TLSv1_3 [X25519MLKEM768, P-256]
+        'Outgoing': {'ECDHCurves': ['X25519MLKEM768']}               | true  | [X25519MLKEM768, P-256] | TLSv1_3 [X25519MLKEM768]
+        'Incoming': {'ECDHCurves': ['P-384']}                        | true  | [P-384] | null [P-384, P-256]
+        'Incoming': {'ECDHCurves': ['X25519']}                       | true  | [X25519] | null null
+        'Incoming': {'CipherSuites': ['TLS_RSA_WITH_AES_128_CBC_SHA']} | true | null   | TLSv1_3 null
         """)
-    void prefersPostQuantumKeyExchangeWhereTls13IsRequired(
+    void choosesDefaultsThatFitTheOtherSideAndPreferPostQuantumKeyExchange(
             String tls, boolean supported, String server, String client) {
         String entry =
                 "{'config': {'Kind': 'mesh', 'TLS': {" + tls.replace("MIN", "'TLSMinVersion': 'TLSv1_3'") + "}}}";

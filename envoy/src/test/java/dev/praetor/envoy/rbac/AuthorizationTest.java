@@ -111,6 +111,28 @@ class AuthorizationTest {
     }
 
     @Test
+    void aMissingHeaderMeetsAnInvertedConditionOnlyInADeny() {
+        IntentionHTTPPermission notAdmin = new IntentionHTTPPermission(
+                "",
+                "/",
+                "",
+                List.of(new IntentionHTTPHeaderPermission("x-role", false, "admin", "", "", "", "", true, false)),
+                null);
+        for (String action : List.of("deny", "allow")) {
+            boolean deny = action.equals("deny");
+            IntentionRule web = new IntentionRule(
+                    "web", "", "db", "", List.of(new IntentionPermission(action, notAdmin, null)), null, 9);
+            Message http = rules(new Authorization(List.of(web), deny, PRINCIPALS, PROVIDERS)
+                    .httpFilters()
+                    .getLast());
+
+            assertThat(Stream.of(Map.of("x-role", "admin"), Map.of("x-role", "guest"), Map.<String, String>of())
+                            .map(headers -> decide(http, new Request(Origin.LOCAL, "web", "/", headers, Map.of()))))
+                    .containsExactly(deny, !deny, false);
+        }
+    }
+
+    @Test
     void longPermissionListsStaySmall() {
         for (int denyEvery : List.of(2, Integer.MAX_VALUE)) {
             List<IntentionPermission> permissions = IntStream.rangeClosed(1, 4096)
@@ -187,7 +209,8 @@ class AuthorizationTest {
             return rule.action().equals("allow");
         }
         return rule.permissions().stream()
-                .filter(permission -> applies(permission.http(), request))
+                .filter(permission ->
+                        applies(permission.http(), permission.action().equals("deny"), request))
                 .findFirst()
                 .map(permission -> permission.action().equals("allow") && hasToken(permission.jwt(), request))
                 .orElse(defaultAllow);
@@ -202,19 +225,23 @@ class AuthorizationTest {
                                                 .equals(request.roles().get(provider.name()))));
     }
 
-    private static boolean applies(IntentionHTTPPermission http, Request request) {
+    private static boolean applies(IntentionHTTPPermission http, boolean deny, Request request) {
         return (http.pathExact().isEmpty() || request.path().equals(http.pathExact()))
                 && request.path().startsWith(http.pathPrefix())
                 && (http.pathRegex().isEmpty() || request.path().matches(http.pathRegex()))
                 && (http.methods().isEmpty()
                         || http.methods().contains(request.headers().get(":method")))
                 && http.header().stream()
-                        .allMatch(header -> applies(header, request.headers().get(header.name())));
+                        .allMatch(header ->
+                                applies(header, deny, request.headers().get(header.name())));
     }
 
-    private static boolean applies(IntentionHTTPHeaderPermission header, String value) {
-        if (header.present() || value == null) {
-            return header.present() && (value != null) != header.invert();
+    private static boolean applies(IntentionHTTPHeaderPermission header, boolean deny, String value) {
+        if (header.present()) {
+            return (value != null) != header.invert();
+        }
+        if (value == null) {
+            return deny && header.invert();
         }
         String text = header.ignoreCase() ? value.toLowerCase(Locale.ROOT) : value;
         boolean matches = (header.exact().isEmpty() || text.equals(header.exact()))

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class EntryCheckTest {
 
     private static List<String> errors(String kind, String fields) {
-        byte[] json = "{\"Kind\": \"%s\", \"Name\": \"global\", %s}"
-                .formatted(kind, fields)
+        byte[] json = "{\"Kind\": \"%s\", %s}"
+                .formatted(kind, kind.equals("mesh") ? fields : "\"Name\": \"global\", " + fields)
                 .getBytes(StandardCharsets.UTF_8);
         return EntryCheck.errors(EntryReader.read(JsonReader.decode(json, Codecs.ANY, JsonMode.LENIENT)));
     }
@@ -33,6 +33,10 @@ final class EntryCheckTest {
         service-router | "Routes": [{}, {"Destination": {"RequestHeaders": {"Set": {"Host": "a"}}}}] | Routes[1]: Envoy cannot modify the header "Host"
         service-router | "Routes": [{"Match": {"HTTP": {"PathRegex": "/(?!a)"}}}] | Routes[0]: invalid regular expression
         service-splitter | "Splits": [{"ResponseHeaders": {"Add": {"x": "50% off"}}}] | Splits[0]: the value of the header "x" has a % at offset 2
+        mesh | "TLS": {"Incoming": {"ECDHCurves": ["P-384"]}, "Outgoing": {"ECDHCurves": ["P-256"]}} | [P-384] and [P-256] share no curve
+        mesh | "TLS": {"Incoming": {"ECDHCurves": ["X25519MLKEM768"], "TLSMaxVersion": "TLSv1_2"}} | share no curve for TLSv1_2
+        mesh | "TLS": {"Incoming": {"TLSMinVersion": "TLSv1_3"}, "Outgoing": {"TLSMaxVersion": "TLSv1_2"}} | version TLSv1_3 is above the maximum version TLSv1_2
+        mesh | "TLS": {"Outgoing": {"CipherSuites": ["TLS_RSA_WITH_AES_128_CBC_SHA"], "TLSMaxVersion": "TLSv1_2"}} | share no ECDSA suite
         """)
     void namesTheInvalidSetting(String kind, String fields, String expected) {
         assertThat(errors(kind, fields)).singleElement().asString().contains(expected);

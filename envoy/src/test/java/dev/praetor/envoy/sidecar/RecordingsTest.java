@@ -25,13 +25,15 @@ class RecordingsTest {
 
     /**
      * The lines that differ on purpose, by scenario. InboundTest and AuthorizationTest cover the JWT lines. Consul also
-     * turns some unset limits into zero.
+     * turns some unset limits into zero, and its proxies share no cipher suite in {@code mesh-entry}.
      */
     private static final Map<String, String> FIXES = Map.of(
             "jwt",
             ".*(http_uri\\.timeout|\\.rules\\.policies).*",
             "jwt-default-deny",
             ".*http_uri\\.timeout.*",
+            "mesh-entry",
+            "\\.transport_socket\\..*tls_maximum_protocol_version = TLSv1_3",
             "ingress-limits",
             ".*max_ejection_percent = 0",
             "mesh-gateway-servers",

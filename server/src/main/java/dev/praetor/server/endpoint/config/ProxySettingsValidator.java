@@ -9,6 +9,6 @@ import java.util.List;
  */
 public interface ProxySettingsValidator {
 
-    /** Returns one message for each invalid extension or escape hatch. Pure. */
+    /** Returns one message for each setting that no proxy could use. Pure. */
     List<String> errors(ConfigEntry entry);
 }

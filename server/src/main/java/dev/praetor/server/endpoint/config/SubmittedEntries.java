@@ -1,10 +1,7 @@
 package dev.praetor.server.endpoint.config;
 
 import dev.praetor.model.catalog.ServicePolicy;
-import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
-import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.rule.PermissionCheck;
@@ -32,17 +29,12 @@ public final class SubmittedEntries {
         return error.isEmpty() ? proxySettingsError(entry) : error;
     }
 
-    /** Returns the errors in an entry's extensions, escape hatches, routes or permissions, or an empty string. */
+    /** Returns the errors in the settings that become Envoy configuration, or an empty string. */
     private static String proxySettingsError(ConfigEntry entry) {
         if (entry instanceof ServiceIntentionsConfigEntry intentions) {
             return PermissionCheck.error(intentions);
         }
-        if (!(entry instanceof ProxyConfigEntry
-                || entry instanceof ServiceConfigEntry
-                || entry instanceof ServiceRouterConfigEntry
-                || entry instanceof ServiceSplitterConfigEntry)) {
-            return "";
-        }
+
         return String.join(
                 "; ",
                 Loaded.VALIDATORS.stream()
