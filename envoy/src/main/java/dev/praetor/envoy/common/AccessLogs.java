@@ -1,5 +1,6 @@
 package dev.praetor.envoy.common;
 
+import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.EnvoyJson;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.UserJson;
@@ -48,14 +49,20 @@ public final class AccessLogs {
     /**
      * Returns the logs of TCP proxies and HTTP connection managers.
      *
-     * @throws EncodingException if the JSON format is invalid
+     * @throws EncodingException if the JSON format is not an object
+     * @throws UnavailableException if the format has an invalid command operator
      */
     public static List<Message> forFilters(AccessLogsConfig config) {
         return config.enabled() ? List.of(log("Consul Listener Filter Log", config)) : List.of();
     }
 
+    /** Omits a log with an invalid command operator, with which Envoy would not start. The proxy's status reports it. */
     public static List<Message> forAdmin(AccessLogsConfig config) {
-        return forFilters(config).stream().map(EnvoyJson::camelCase).toList();
+        try {
+            return forFilters(config).stream().map(EnvoyJson::camelCase).toList();
+        } catch (UnavailableException invalid) {
+            return List.of();
+        }
     }
 
     /** Returns the logs of the admin interface, each as JSON. */
@@ -74,9 +81,12 @@ public final class AccessLogs {
 
     private static Message format(AccessLogsConfig config) {
         if (!config.jsonFormat().isEmpty()) {
-            return Message.of("json_format", UserJson.parseObject("AccessLogs.JSONFormat", config.jsonFormat()));
+            Object json = UserJson.parseObject("AccessLogs.JSONFormat", config.jsonFormat());
+            CommandOperators.require("AccessLogs.JSONFormat", json);
+            return Message.of("json_format", json);
         }
         String text = config.textFormat();
+        CommandOperators.require("AccessLogs.TextFormat", text);
         return text.isEmpty()
                 ? Message.of("json_format", DEFAULT_FORMAT)
                 : Message.of("text_format_source.inline_string", text.endsWith("\n") ? text : text + "\n");

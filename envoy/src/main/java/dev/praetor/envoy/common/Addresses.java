@@ -1,6 +1,8 @@
 package dev.praetor.envoy.common;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import java.util.List;
 
@@ -57,6 +59,29 @@ public final class Addresses {
         Message endpoints = Message.of("lb_endpoints", List.of(endpoint));
         return Message.of("name", name)
                 .with("load_assignment", Message.of("cluster_name", name).with("endpoints", List.of(endpoints)));
+    }
+
+    /**
+     * Checks a port.
+     *
+     * @throws UnavailableException with the name of the setting if the port is out of range
+     */
+    public static void requirePort(String setting, int port) {
+        if (!isPort(port)) {
+            throw UnavailableException.failed(setting + " " + port + " is not between 0 and " + MAX_PORT);
+        }
+    }
+
+    /**
+     * Checks the host of a listener.
+     *
+     * @throws UnavailableException with the name of the setting if Envoy cannot listen on the host
+     */
+    public static void requireIp(String setting, String host) {
+        // An IPv6 address may have a zone.
+        if (!isIp(host.contains(":") ? host.replaceFirst("%.+", "") : host)) {
+            throw UnavailableException.failed(setting + " " + GoQuote.quote(host) + " is not an IP address");
+        }
     }
 
     public static boolean isPort(int port) {

@@ -23,6 +23,11 @@ public record BoundListener(String name, Message address, Derived<ListenerBody> 
 
     @Override
     public Resource compute(Reader reader) {
+        // In an update, Envoy would also reject the other listeners.
+        if (address.get("socket_address.port_value") instanceof Integer port) {
+            Addresses.requirePort("the port", port);
+            Addresses.requireIp("the address", address.string("socket_address.address"));
+        }
         return Resource.listener(this, address, reader.get(body));
     }
 }

@@ -37,7 +37,7 @@ public final class ConfigValues {
             warnings.add("ignoring the proxy config key " + key + ": " + value + " is negative");
             return null;
         }
-        return value == null ? null : Duration.ofMillis(value);
+        return value == null ? null : EnvoyRanges.capped(Duration.ofMillis(value));
     }
 
     /** Returns zero if the key is absent, or if its value is negative or above the maximum. */

@@ -2,6 +2,7 @@ package dev.praetor.envoy.common;
 
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.resource.Manifest;
+import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.EncodingException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.UserJson;
@@ -48,7 +49,7 @@ public record ListenerOptions(
                     AccessLogs.forFilters(logs),
                     tracing,
                     settings.maxRequestHeadersKb());
-        } catch (EncodingException e) {
+        } catch (EncodingException | UnavailableException e) {
             manifest.warn("access logs are disabled: " + e.getMessage());
             return new ListenerOptions(List.of(), List.of(), tracing, settings.maxRequestHeadersKb());
         }

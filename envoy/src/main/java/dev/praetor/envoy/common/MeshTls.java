@@ -54,7 +54,7 @@ public record MeshTls(String service, boolean sds) {
                 spiffeIds.stream().map(id -> Message.of("exact", id)).toList();
         return socket(Message.any(TLS_PACKAGE + "UpstreamTlsContext")
                 .with("common_tls_context", context(reader, limits, matchers, trust))
-                .with("sni", sni));
+                .with("sni", EnvoyRanges.sni(sni)));
     }
 
     /**
@@ -149,7 +149,9 @@ public record MeshTls(String service, boolean sds) {
                 .with(
                         "ecdh_curves",
                         Lists.orEmpty(limits.ecdhCurves()).stream().distinct().toList())
-                .with("cipher_suites", suites.stream().map(MeshTls::openSslName).toList());
+                .with(
+                        "cipher_suites",
+                        suites.stream().distinct().map(MeshTls::openSslName).toList());
     }
 
     private static @Nullable String version(String name) {

@@ -3,9 +3,11 @@ package dev.praetor.envoy.extension;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,19 @@ final class Arguments {
         return string(key).isEmpty() ? fallback : string(key);
     }
 
+    /** Returns a string that becomes part of a header. Errors omit it, because it may be a credential. */
+    String headerText(String key) {
+        String text = string(key);
+        if (!EnvoyRanges.isHeaderText(text)
+                || text.getBytes(StandardCharsets.UTF_8).length > EnvoyRanges.MAX_HEADER_BYTES) {
+            throw invalid(
+                    key,
+                    "expected at most " + EnvoyRanges.MAX_HEADER_BYTES
+                            + " bytes, without line breaks and null characters");
+        }
+        return text;
+    }
+
     String required(String key) {
         if (string(key).isEmpty()) {
             throw invalid(key, "a value is required");
@@ -105,8 +120,17 @@ final class Arguments {
         }
     }
 
+    /** Returns null if the key is absent. */
     @Nullable
     Duration duration(String key) {
+        Duration duration = signedDuration(key);
+        if (duration != null && duration.isNegative()) {
+            throw invalid(key, "expected a duration that is not negative");
+        }
+        return duration == null ? null : EnvoyRanges.capped(duration);
+    }
+
+    private @Nullable Duration signedDuration(String key) {
         if (values.get(key) instanceof Number) {
             return Duration.ofNanos(Objects.requireNonNull(number(key)));
         }

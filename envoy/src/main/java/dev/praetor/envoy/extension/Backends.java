@@ -3,7 +3,9 @@ package dev.praetor.envoy.extension;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.Addresses;
 import dev.praetor.envoy.common.Authority;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.HttpProtocols;
+import dev.praetor.envoy.outbound.RouteCheck;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
@@ -70,21 +72,24 @@ record Backends(@Nullable Manifest manifest) {
         }
         Message cluster = Addresses.cluster(localCluster, server.address())
                 .with("type", server.host().equals("localhost") ? "STRICT_DNS" : "STATIC")
-                .with("connect_timeout", timeout);
+                .with("connect_timeout", EnvoyRanges.positive(timeout));
         return new Backend(localCluster, timeout, List.of(grpc ? HttpProtocols.useHttp2(cluster) : cluster));
     }
 
     static Message grpcService(Arguments service, Backend backend) {
         return Message.of("envoy_grpc.cluster_name", backend.cluster())
-                .with("envoy_grpc.authority", service.string("Authority"))
+                .with("envoy_grpc.authority", service.headerText("Authority"))
                 .with("timeout", backend.timeout())
                 .with("initial_metadata", headers(service.objects("InitialMetadata")));
     }
 
     static List<Message> headers(List<Arguments> headers) {
-        return headers.stream()
-                .map(header -> Message.of("key", header.required("Key")).with("value", header.string("Value")))
-                .toList();
+        return headers.stream().map(Backends::header).toList();
+    }
+
+    private static Message header(Arguments header) {
+        RouteCheck.addedHeader(header.required("Key"), header.string("Value"));
+        return Message.of("key", header.string("Key")).with("value", header.string("Value"));
     }
 
     /** Reads a {@code RetryPolicy}; null if it sets nothing. */
@@ -98,7 +103,8 @@ record Backends(@Nullable Manifest manifest) {
             if (!base.isPositive() || (max != null && max.compareTo(base) < 0)) {
                 throw backOff.invalid("BaseInterval", "must be positive and at most MaxInterval");
             }
-            retries = retries.with("retry_back_off.base_interval", base).with("retry_back_off.max_interval", max);
+            retries = retries.with("retry_back_off.base_interval", EnvoyRanges.positive(base))
+                    .with("retry_back_off.max_interval", EnvoyRanges.positive(max));
         }
         return retries.equals(Message.EMPTY) ? null : retries;
     }

@@ -2,6 +2,7 @@ package dev.praetor.envoy.extension;
 
 import dev.praetor.base.Lists;
 import dev.praetor.envoy.common.ListenerOptions;
+import dev.praetor.envoy.outbound.RouteCheck;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.Protocols;
 import java.util.List;
@@ -60,18 +61,39 @@ final class ExternalAuthorization {
 
     private static Message httpOptions(Arguments config) {
         Arguments body = config.object("WithRequestBody");
-        Message buffering = Message.of("max_request_bytes", body.number("MaxRequestBytes"))
+        Long maxBytes = body.number("MaxRequestBytes");
+        if (config.has("WithRequestBody") && (maxBytes == null || maxBytes < 1)) {
+            throw body.invalid("MaxRequestBytes", "a positive number is required");
+        }
+        Message buffering = Message.of("max_request_bytes", maxBytes)
                 .with("allow_partial_message", body.flag("AllowPartialMessage"))
                 .with("pack_as_bytes", body.flag("PackAsBytes"));
         return Message.of(
                         "metadata_context_namespaces",
                         Lists.concat(config.strings("MetadataContextNamespaces"), List.of("consul")))
                 .with("clear_route_cache", config.flag("ClearRouteCache"))
-                .with("status_on_error.code", config.number("StatusOnError"))
+                .with("status_on_error.code", status(config))
                 .withIf(config.has("WithRequestBody"), "with_request_body", buffering);
     }
 
+    /** Zero means unset. Decoding names the codes that Envoy knows, and leaves the others as numbers. */
+    private static @Nullable Long status(Arguments config) {
+        Long code = config.number("StatusOnError");
+        if (code == null || code == 0) {
+            return null;
+        }
+        if (Message.of("code", code)
+                .encode("envoy.type.v3.HttpStatus")
+                .decode()
+                .string("code")
+                .isEmpty()) {
+            throw config.invalid("StatusOnError", code + " is not an HTTP status code that Envoy knows");
+        }
+        return code;
+    }
+
     private static Message httpService(Arguments service, Backends.Backend backend) {
+        String prefix = service.headerText("PathPrefix");
         Arguments request = service.object("AuthorizationRequest");
         Arguments response = service.object("AuthorizationResponse");
         Message requestHeaders = Message.of("allowed_headers", matchers(request, "AllowedHeaders"))
@@ -84,7 +106,7 @@ final class ExternalAuthorization {
         return Message.of("server_uri.uri", backend.cluster())
                 .with("server_uri.cluster", backend.cluster())
                 .with("server_uri.timeout", Objects.requireNonNullElse(backend.timeout(), Backends.DEFAULT_TIMEOUT))
-                .with("path_prefix", service.string("PathPrefix"))
+                .with("path_prefix", prefix.isEmpty() || prefix.startsWith("/") ? prefix : "/" + prefix)
                 .withIf(service.has("AuthorizationRequest"), "authorization_request", requestHeaders)
                 .withIf(service.has("AuthorizationResponse"), "authorization_response", responseHeaders);
     }
@@ -103,6 +125,6 @@ final class ExternalAuthorization {
         if (given.size() != 1) {
             throw matcher.invalid("Exact", "set exactly one of Contains, Exact, Prefix, SafeRegex and Suffix");
         }
-        return given.getFirst().with("ignore_case", matcher.flag("IgnoreCase"));
+        return RouteCheck.check(given.getFirst()).with("ignore_case", matcher.flag("IgnoreCase"));
     }
 }

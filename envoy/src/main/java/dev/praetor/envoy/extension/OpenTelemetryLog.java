@@ -1,6 +1,8 @@
 package dev.praetor.envoy.extension;
 
 import dev.praetor.base.Lists;
+import dev.praetor.envoy.common.CommandOperators;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.FilterChains;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.resource.ResourceKey;
@@ -19,11 +21,14 @@ record OpenTelemetryLog(Direction direction, Message log) implements Patch {
         Arguments config = arguments.object("Config");
         Arguments service = config.object("GrpcService");
         Backends.Backend backend = backends.target(service.object("Target"), "local_access_log", true);
+        CommandOperators.require("Config.Body", config.get("Body"));
+        CommandOperators.require(
+                "Config.Attributes", config.object("Attributes").members());
         Message common = Message.of(
                         "log_name", config.string("LogName", direction.name().toLowerCase(Locale.ROOT)))
                 .with("grpc_service", Backends.grpcService(service, backend))
                 .with("transport_api_version", "V3")
-                .with("buffer_flush_interval", config.duration("BufferFlushInterval"))
+                .with("buffer_flush_interval", EnvoyRanges.positive(config.duration("BufferFlushInterval")))
                 .with("buffer_size_bytes", Objects.requireNonNullElse(config.number("BufferSizeBytes"), 0L))
                 .with("filter_state_objects_to_log", config.strings("FilterStateObjectsToLog"))
                 .with("grpc_stream_retry_policy", Backends.retryPolicy(config.object("RetryPolicy")));

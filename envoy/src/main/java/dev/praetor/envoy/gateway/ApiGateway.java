@@ -2,6 +2,7 @@ package dev.praetor.envoy.gateway;
 
 import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.ListenerBody;
@@ -145,10 +146,11 @@ public final class ApiGateway {
                                 + gateway.name().length()
                                 + listener.name().length()));
                 List<Derived<Encoded>> hosts = new ArrayList<>();
+                Domains domains = new Domains(byHost.keySet(), listener.port());
                 byHost.forEach((host, hostRoutes) -> hosts.add(new Host(
                         gateway.name() + "-" + listener.name(),
                         host,
-                        listener.port(),
+                        domains.claim(List.of(host)),
                         List.copyOf(hostRoutes),
                         serverHeader)));
                 gateway.manifest().add(new VirtualHosts(String.valueOf(listener.port()), List.copyOf(hosts)));
@@ -219,14 +221,14 @@ public final class ApiGateway {
     /** Returns the host names of a route that a listener accepts, in lower case. */
     private static List<String> hostNames(String listenerHost, List<String> routeHosts) {
         String pattern = listenerHost.isEmpty() ? "*" : listenerHost.toLowerCase(Locale.ROOT);
-        if (routeHosts.isEmpty()) {
-            return List.of(pattern);
-        }
-        return routeHosts.stream()
-                .map(host -> host.toLowerCase(Locale.ROOT))
-                .filter(host -> pattern.startsWith("*") ? host.endsWith(pattern.substring(1)) : host.equals(pattern))
-                .distinct()
-                .toList();
+        return (routeHosts.isEmpty() ? List.of(pattern) : routeHosts)
+                .stream()
+                        .filter(EnvoyRanges::isHeaderText)
+                        .map(host -> host.toLowerCase(Locale.ROOT))
+                        .filter(host ->
+                                pattern.startsWith("*") ? host.endsWith(pattern.substring(1)) : host.equals(pattern))
+                        .distinct()
+                        .toList();
     }
 
     /** The gateway's entry without its status, which changes with its routes. */
@@ -264,7 +266,8 @@ public final class ApiGateway {
     }
 
     /** The rules of all routes for one host name, the most specific first. */
-    private record Host(String prefix, String hostName, int port, List<HttpRoute> routes, ServerHeader serverHeader)
+    private record Host(
+            String prefix, String hostName, List<String> domains, List<HttpRoute> routes, ServerHeader serverHeader)
             implements Derived<Encoded> {
         @Override
         public Encoded compute(Reader reader) {
@@ -276,8 +279,7 @@ public final class ApiGateway {
                     .map(HttpRoute.Rule::route)
                     .toList();
             return serverHeader
-                    .applyTo(VirtualHosts.host(
-                            prefix + "-" + Long.toHexString(digest.getValue()), List.of(hostName), port))
+                    .applyTo(VirtualHosts.host(prefix + "-" + Long.toHexString(digest.getValue()), domains))
                     .with("routes", rules)
                     .encode(VirtualHosts.HOST_TYPE);
         }

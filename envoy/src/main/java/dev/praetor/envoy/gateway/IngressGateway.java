@@ -23,7 +23,9 @@ import dev.praetor.model.config.gateway.IngressListener;
 import dev.praetor.model.config.gateway.IngressService;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,19 +75,37 @@ public final class IngressGateway {
         String sharedRoutes = String.valueOf(listener.port());
         List<Derived<Encoded>> sharedHosts = new ArrayList<>();
         List<OwnCertificate> ownCertificates = new ArrayList<>();
+        Domains domains = new Domains(
+                services.stream()
+                        .flatMap(service -> hostNames(service).stream())
+                        .toList(),
+                listener.port());
+        Set<String> serverNames = new HashSet<>();
         for (IngressService service : services) {
             ServiceRoutes routes = new ServiceRoutes(service, gateway.datacenter());
             gateway.report("service " + GoQuote.quote(service.name()), routes);
-            Host host = new Host(routes, listener.port());
+            Host host = new Host(routes, domains.claim(hostNames(service)));
             GatewayTLSSDSConfig sds =
                     service.tls() == null ? null : service.tls().sds();
-            if (sds == null || sds.certResource().isEmpty()) {
+            boolean shared = sds == null || sds.certResource().isEmpty();
+            // Envoy rejects a server name that two filter chains have, and a wildcard that is not a first label.
+            List<String> names = withoutPorts(Lists.orEmpty(service.hosts())).stream()
+                    .filter(name -> !shared && !name.equals(WILDCARD) && serverNames.add(name.toLowerCase(Locale.ROOT)))
+                    .toList();
+            if (host.domains().isEmpty() || (!shared && names.isEmpty())) {
+                gateway.manifest()
+                        .warn("service " + GoQuote.quote(service.name()) + " gets no traffic on port " + listener.port()
+                                + ", because its hosts are invalid or belong to another service");
+            } else if (sds == null || shared) {
                 sharedHosts.add(host);
             } else {
                 String name = sharedRoutes + "_" + service.name();
-                ownCertificates.add(new OwnCertificate(name, withoutPorts(Lists.orEmpty(service.hosts())), sds));
+                ownCertificates.add(new OwnCertificate(name, names, sds));
                 gateway.manifest().add(new VirtualHosts(name, List.of(host)));
             }
+        }
+        if (sharedHosts.isEmpty() && ownCertificates.isEmpty()) {
+            return;
         }
         if (!sharedHosts.isEmpty()) {
             gateway.manifest().add(new VirtualHosts(sharedRoutes, List.copyOf(sharedHosts)));
@@ -99,6 +119,11 @@ public final class IngressGateway {
                         sharedHosts.isEmpty() ? "" : sharedRoutes,
                         tls,
                         filters));
+    }
+
+    private static List<String> hostNames(IngressService service) {
+        List<String> hosts = Lists.orEmpty(service.hosts());
+        return hosts.isEmpty() ? List.of(service.name() + ".ingress.*") : hosts;
     }
 
     /** Returns a listener's services in order of their names, with the wildcard expanded. */
@@ -192,13 +217,10 @@ public final class IngressGateway {
         }
     }
 
-    private record Host(ServiceRoutes routes, int port) implements Derived<Encoded> {
+    private record Host(ServiceRoutes routes, List<String> domains) implements Derived<Encoded> {
         @Override
         public Encoded compute(Reader reader) {
-            IngressService service = routes.service();
-            List<String> hosts = Lists.orEmpty(service.hosts());
-            Message host = VirtualHosts.host(
-                    service.name(), hosts.isEmpty() ? List.of(service.name() + ".ingress.*") : hosts, port);
+            Message host = VirtualHosts.host(routes.service().name(), domains);
             try {
                 return host.withAll(reader.get(routes)).encode(VirtualHosts.HOST_TYPE);
             } catch (UnavailableException e) {

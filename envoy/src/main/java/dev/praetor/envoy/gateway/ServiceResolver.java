@@ -1,5 +1,6 @@
 package dev.praetor.envoy.gateway;
 
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.outbound.Names;
 import dev.praetor.envoy.resource.Derived;
@@ -27,7 +28,7 @@ record ServiceResolver(String service) implements Derived<ServiceResolver.Value>
             @Nullable LoadBalancer balancer) {
         /** Overrides the connect timeout of a cluster. */
         Message applyTimeout(Message cluster) {
-            return cluster.withIf(connectTimeout.isPositive(), "connect_timeout", connectTimeout);
+            return cluster.withIf(connectTimeout.isPositive(), "connect_timeout", EnvoyRanges.positive(connectTimeout));
         }
     }
 

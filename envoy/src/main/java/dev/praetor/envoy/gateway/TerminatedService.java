@@ -3,6 +3,7 @@ package dev.praetor.envoy.gateway;
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.Budget;
 import dev.praetor.envoy.common.Addresses;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.HttpProtocols;
 import dev.praetor.envoy.common.ListenerOptions;
@@ -163,7 +164,7 @@ record TerminatedService(
                         List.of(ServerTls.files(link.certFile(), link.keyFile())));
         return MeshTls.socket(Message.any("envoy.extensions.transport_sockets.tls.v3.UpstreamTlsContext")
                 .with("common_tls_context", context)
-                .with("sni", link.sni()));
+                .with("sni", EnvoyRanges.sni(link.sni())));
     }
 
     private record FilterChainsOf(TerminatedService service) implements Derived<List<Chain>> {

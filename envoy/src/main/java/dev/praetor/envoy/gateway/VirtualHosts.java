@@ -8,20 +8,16 @@ import dev.praetor.envoy.resource.ResourceKey;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.type.Encoded;
 import dev.praetor.envoy.type.Message;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /** A route configuration whose virtual hosts are encoded separately, so that a change affects only one of them. */
 record VirtualHosts(String name, List<Derived<Encoded>> hosts) implements ResourceKey {
     static final String HOST_TYPE = "envoy.config.route.v3.VirtualHost";
     static final String ROUTE_TYPE = "envoy.config.route.v3.Route";
 
-    /** Returns a virtual host without routes. Clients may send the listener's port as part of the host name. */
-    static Message host(String name, List<String> hostNames, int port) {
-        Set<String> domains = new LinkedHashSet<>(hostNames);
-        hostNames.stream().filter(host -> !host.contains(":")).forEach(host -> domains.add(host + ":" + port));
-        return Message.of("name", name).with("domains", List.copyOf(domains));
+    /** Returns a virtual host without routes. */
+    static Message host(String name, List<String> domains) {
+        return Message.of("name", name).with("domains", domains);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.praetor.envoy.input.ExposedChecks;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.ResourceType;
+import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.catalog.ExposePath;
 import java.util.ArrayList;
@@ -17,8 +18,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Adds the listeners that let single HTTP paths of the application be reached without mutual TLS. */
-record ExposedPaths(Proxy proxy, List<String> hosts, ProxySettings settings, ListenerOptions options) {
+public record ExposedPaths(Proxy proxy, List<String> hosts, ProxySettings settings, ListenerOptions options) {
     private static final Pattern PUNCTUATION = Pattern.compile("[^a-zA-Z0-9]+");
+
+    /**
+     * Checks an exposed path.
+     *
+     * @throws UnavailableException if Envoy would reject the path's listener or cluster
+     */
+    public static void check(ExposePath path) {
+        Addresses.requirePort("ListenerPort", path.listenerPort());
+        Addresses.requirePort("LocalPathPort", path.localPathPort());
+    }
 
     /** The paths of health checks accept only connections from the agent. */
     void addChecks(Manifest.Builder manifest, ExposedChecks checks) {
@@ -37,6 +48,7 @@ record ExposedPaths(Proxy proxy, List<String> hosts, ProxySettings settings, Lis
      * @param sources the CIDR ranges that may connect; none for all
      */
     void add(Manifest.Builder manifest, ExposePath path, List<Message> sources) {
+        check(path);
         String cluster = LocalCluster.LOCAL_APP;
         if (path.localPathPort() != proxy.config().localServicePort()) {
             cluster = "exposed_cluster_" + path.localPathPort();
@@ -54,6 +66,7 @@ record ExposedPaths(Proxy proxy, List<String> hosts, ProxySettings settings, Lis
         Message chain = Message.of("filters", List.of(manager))
                 .withIf(!sources.isEmpty(), "filter_chain_match.source_prefix_ranges", sources);
         for (String host : hosts) {
+            Addresses.requireIp("the address", host);
             manifest.add(new FixedResource(
                     ResourceType.LISTENER,
                     options.listener(Inbound.DIRECTION, "")

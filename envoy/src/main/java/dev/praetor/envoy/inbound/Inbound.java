@@ -1,6 +1,7 @@
 package dev.praetor.envoy.inbound;
 
 import dev.praetor.base.Lists;
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.BoundListener;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.HttpProtocols;
@@ -47,7 +48,11 @@ public final class Inbound {
                     () -> manifest.addAll(reader.get(new JwksClusters())));
         }
         ExposedPaths exposed = new ExposedPaths(proxy, hosts, settings, options);
-        Lists.orEmpty(proxy.config().expose().paths()).forEach(path -> exposed.add(manifest, path, List.of()));
+        Lists.orEmpty(proxy.config().expose().paths())
+                .forEach(path -> manifest.attempt(
+                        "exposed path " + GoQuote.quote(path.path()),
+                        Set.of(),
+                        () -> exposed.add(manifest, path, List.of())));
         if (proxy.config().expose().checks()) {
             manifest.attempt(
                     "exposed checks",

@@ -2,6 +2,7 @@ package dev.praetor.envoy.outbound;
 
 import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.MeshEntry;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.input.Input;
@@ -167,7 +168,7 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
         if (configured.isZero()) {
             return null;
         }
-        return configured.isNegative() ? Duration.ZERO : configured;
+        return configured.isNegative() ? Duration.ZERO : EnvoyRanges.capped(configured);
     }
 
     private static @Nullable Message retryPolicy(ServiceRouteDestination destination) {
@@ -180,7 +181,9 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
 
     /** Returns null if the filter asks for no retries. */
     public static @Nullable Message retryPolicy(RetryFilter retries) {
-        List<Integer> statusCodes = Lists.orEmpty(retries.retryOnStatusCodes());
+        List<Integer> statusCodes = Lists.orEmpty(retries.retryOnStatusCodes()).stream()
+                .filter(code -> code >= 0)
+                .toList();
         Set<String> conditions = new LinkedHashSet<>(Lists.orEmpty(retries.retryOn()));
         if (retries.retryOnConnectFailure()) {
             conditions.add("connect-failure");
@@ -192,7 +195,7 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
             return null;
         }
         return Message.of("retry_on", String.join(",", conditions))
-                .withIf(retries.numRetries() > 0, "num_retries", retries.numRetries())
+                .with("num_retries", EnvoyRanges.count(retries.numRetries()))
                 .with("retriable_status_codes", statusCodes);
     }
 
@@ -222,8 +225,14 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
             return List.of();
         }
         return Lists.orEmpty(balancer.hashPolicies()).stream()
+                .filter(ChainRoutes::canApply)
                 .map(policy -> hashSource(policy).with("terminal", policy.terminal()))
                 .toList();
+    }
+
+    /** Envoy rejects a policy without a source, and the name of a header that no request can have. */
+    private static boolean canApply(HashPolicy policy) {
+        return policy.sourceIp() || (!policy.field().isEmpty() && EnvoyRanges.isHeaderText(policy.fieldValue()));
     }
 
     private static Message hashSource(HashPolicy policy) {
@@ -245,7 +254,7 @@ public record ChainRoutes(String name, Input.Chain chain) implements ResourceKey
             return Message.EMPTY;
         }
         return Message.of("path", config.path())
-                .withIf(!config.ttl().isZero(), "ttl", config.ttl())
+                .withIf(config.ttl().isPositive(), "ttl", EnvoyRanges.capped(config.ttl()))
                 .withIf(config.session(), "ttl", Duration.ZERO);
     }
 }

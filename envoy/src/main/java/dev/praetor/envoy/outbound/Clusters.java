@@ -1,6 +1,7 @@
 package dev.praetor.envoy.outbound;
 
 import dev.praetor.envoy.common.ConfigSources;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.HttpProtocols;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.config.Protocols;
@@ -12,10 +13,14 @@ import dev.praetor.model.config.entry.UpstreamLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Builds outbound clusters without their TLS settings. */
 public final class Clusters {
+
+    private static final long DEFAULT_MINIMUM_RING_SIZE = 1024;
+    private static final long MAX_RING_SIZE = 8 << 20;
 
     private Clusters() {}
 
@@ -24,7 +29,7 @@ public final class Clusters {
         return Message.of("name", name)
                 .with("type", "EDS")
                 .with("eds_cluster_config.eds_config", ConfigSources.ads(caller.fetchTimeout()))
-                .with("connect_timeout", connectTimeout)
+                .with("connect_timeout", EnvoyRanges.positive(connectTimeout))
                 .with("outlier_detection", Message.EMPTY);
     }
 
@@ -39,7 +44,7 @@ public final class Clusters {
     static Message aggregate(String name, Duration connectTimeout, List<String> members) {
         return Message.of("name", name)
                 .with("alt_stat_name", name)
-                .with("connect_timeout", connectTimeout)
+                .with("connect_timeout", EnvoyRanges.positive(connectTimeout))
                 .with("lb_policy", "CLUSTER_PROVIDED")
                 .with("cluster_type.name", "envoy.clusters.aggregate")
                 .with(
@@ -53,7 +58,7 @@ public final class Clusters {
         return Message.of("name", name)
                 .with("type", "ORIGINAL_DST")
                 .with("lb_policy", "CLUSTER_PROVIDED")
-                .with("connect_timeout", connectTimeout);
+                .with("connect_timeout", EnvoyRanges.positive(connectTimeout));
     }
 
     /** Returns a cluster without endpoints. */
@@ -73,20 +78,31 @@ public final class Clusters {
             return cluster;
         }
         Message balanced = cluster.with("lb_policy", balancer.policy().toUpperCase(Locale.ROOT));
-        // Zero means unset: Envoy rejects a choice count below 2, and a maximum ring size below the minimum.
         LeastRequestConfig leastRequest = balancer.leastRequestConfig();
         if (leastRequest != null && balancer.policy().equals("least_request")) {
+            // Envoy's default is also its minimum.
+            long choices = leastRequest.choiceCount();
             return balanced.with(
-                    "least_request_lb_config", Message.of("choice_count", nonZero(leastRequest.choiceCount())));
+                    "least_request_lb_config",
+                    Message.of("choice_count", choices < 2 ? null : EnvoyRanges.count(choices)));
         }
         RingHashConfig ring = balancer.ringHashConfig();
         if (ring != null && balancer.policy().equals("ring_hash")) {
-            return balanced.with(
-                    "ring_hash_lb_config",
-                    Message.of("minimum_ring_size", nonZero(ring.minimumRingSize()))
-                            .with("maximum_ring_size", nonZero(ring.maximumRingSize())));
+            return balanced.with("ring_hash_lb_config", ringSizes(ring));
         }
         return balanced;
+    }
+
+    /** A size out of range counts as unset, because the largest ring would fill a small proxy's memory. */
+    private static Message ringSizes(RingHashConfig ring) {
+        Long minimum = ringSize(ring.minimumRingSize());
+        Long maximum = ringSize(ring.maximumRingSize());
+        boolean inverted = maximum != null && maximum < Objects.requireNonNullElse(minimum, DEFAULT_MINIMUM_RING_SIZE);
+        return Message.of("minimum_ring_size", inverted ? maximum : minimum).with("maximum_ring_size", maximum);
+    }
+
+    private static @Nullable Long ringSize(long size) {
+        return size > MAX_RING_SIZE ? null : EnvoyRanges.count(size);
     }
 
     public static Message circuitBreakers(@Nullable UpstreamLimits limits) {
@@ -104,20 +120,16 @@ public final class Clusters {
         if (check == null) {
             return Message.EMPTY;
         }
-        return Message.of(
-                        "consecutive_5xx",
-                        check.consecutive5xx() == null
-                                ? nonZero(check.maxFailures())
-                                : Long.valueOf(check.consecutive5xx()))
-                .with("consecutive_gateway_failure", check.consecutiveGatewayFailure())
-                .with("enforcing_consecutive_gateway_failure", check.enforcingConsecutiveGatewayFailure())
-                .withIf(!check.interval().isZero(), "interval", check.interval())
-                .with("enforcing_consecutive_5xx", check.enforcingConsecutive5xx())
-                .with("max_ejection_percent", check.maxEjectionPercent())
-                .with("base_ejection_time", check.baseEjectionTime());
-    }
-
-    private static @Nullable Long nonZero(long value) {
-        return value == 0 ? null : value;
+        Integer consecutive = EnvoyRanges.nonNegative(check.consecutive5xx());
+        return Message.of("consecutive_5xx", EnvoyRanges.count(check.maxFailures()))
+                .withIf(consecutive != null, "consecutive_5xx", consecutive)
+                .with("consecutive_gateway_failure", EnvoyRanges.nonNegative(check.consecutiveGatewayFailure()))
+                .with(
+                        "enforcing_consecutive_gateway_failure",
+                        EnvoyRanges.percent(check.enforcingConsecutiveGatewayFailure()))
+                .with("interval", EnvoyRanges.positive(check.interval()))
+                .with("enforcing_consecutive_5xx", EnvoyRanges.percent(check.enforcingConsecutive5xx()))
+                .with("max_ejection_percent", EnvoyRanges.percent(check.maxEjectionPercent()))
+                .with("base_ejection_time", EnvoyRanges.positive(check.baseEjectionTime()));
     }
 }

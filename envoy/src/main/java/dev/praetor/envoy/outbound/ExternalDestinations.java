@@ -3,6 +3,7 @@ package dev.praetor.envoy.outbound;
 import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.Addresses;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.ProxySettings;
 import dev.praetor.envoy.common.Routes;
@@ -65,6 +66,10 @@ final class ExternalDestinations {
         }
         String service = defaults.name();
         for (String address : Lists.orEmpty(destination.addresses())) {
+            if (!EnvoyRanges.isHeaderText(address)) {
+                manifest.warn("ignoring the invalid destination address " + GoQuote.quote(address));
+                continue;
+            }
             String name = Names.externalCluster(service, address, caller.datacenter(), trustDomain);
             Message cluster = Clusters.service(name, ProxySettings.DEFAULT_CONNECT_TIMEOUT, caller);
             manifest.add(new MeshCluster(

@@ -2,6 +2,8 @@ package dev.praetor.envoy.outbound;
 
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.CommandOperators;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.Meter;
@@ -9,15 +11,12 @@ import dev.praetor.model.filter.EnvoyRegexp;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Finds the mistakes in one route for which Envoy would reject all routes of a listener. */
 public final class RouteCheck {
-    private static final int MAX_HEADER_BYTES = 16_384;
+    private static final int MAX_HEADER_BYTES = EnvoyRanges.MAX_HEADER_BYTES;
     private static final int MAX_ADDED_HEADERS = 1000;
     private static final int MAX_PARAMETER_BYTES = 1024;
-
-    private static final Pattern LINE_BREAK = Pattern.compile("[\\x00\\r\\n]");
 
     private RouteCheck() {}
 
@@ -59,7 +58,7 @@ public final class RouteCheck {
             case String regex when name.equals("regex") -> regex(regex);
             case String text
             when name.equals("name") || name.equals("header_name") || name.equals("prefix_rewrite") -> {
-                if (LINE_BREAK.matcher(text).find() || (text.isEmpty() && name.equals("name"))) {
+                if (!EnvoyRanges.isHeaderText(text) || (text.isEmpty() && name.equals("name"))) {
                     throw UnavailableException.failed("invalid " + name + " " + GoQuote.quote(text));
                 }
             }
@@ -67,20 +66,20 @@ public final class RouteCheck {
         }
     }
 
-    /** Errors omit the value, which may be a credential. */
-    private static void addedHeader(String name, String value) {
+    /**
+     * Checks a header that Envoy adds. Errors omit the value, which may be a credential.
+     *
+     * @throws UnavailableException if the name or value is invalid
+     */
+    public static void addedHeader(String name, String value) {
         requireSize("the name of a header", name, MAX_HEADER_BYTES);
         modifiedHeader(name);
         String subject = "the value of the header " + GoQuote.quote(name);
         requireSize(subject, value, MAX_HEADER_BYTES);
-        if (LINE_BREAK.matcher(value).find()) {
+        if (!EnvoyRanges.isHeaderText(value)) {
             throw UnavailableException.failed(subject + " has a line break or a null character");
         }
-        int offset = CommandOperators.firstInvalid(value);
-        if (offset >= 0) {
-            throw UnavailableException.failed(subject + " has a % at offset " + offset
-                    + " that starts no valid Envoy command operator; write %% for a percent sign");
-        }
+        CommandOperators.require(subject, value);
     }
 
     private static void requireSize(String subject, String text, int limit) {
@@ -93,7 +92,7 @@ public final class RouteCheck {
         if (name.isEmpty()
                 || name.startsWith(":")
                 || name.equalsIgnoreCase("host")
-                || LINE_BREAK.matcher(name).find()) {
+                || !EnvoyRanges.isHeaderText(name)) {
             throw UnavailableException.failed("Envoy cannot modify the header " + GoQuote.quote(name));
         }
     }

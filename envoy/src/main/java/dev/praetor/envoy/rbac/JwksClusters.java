@@ -1,22 +1,24 @@
 package dev.praetor.envoy.rbac;
 
-import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.common.Addresses;
 import dev.praetor.envoy.common.Authority;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.FixedResource;
+import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.resource.Derived;
 import dev.praetor.envoy.resource.Manifest;
 import dev.praetor.envoy.resource.Reader;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.type.Message;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.intention.JWKSCluster;
 import dev.praetor.model.config.intention.JWKSTLSCertProviderInstance;
 import dev.praetor.model.config.intention.JWKSTLSCertTrustedCA;
 import dev.praetor.model.config.intention.JWKSTLSCertificate;
+import dev.praetor.model.config.intention.JWTProviderConfigEntry;
 import dev.praetor.model.config.intention.RemoteJWKS;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,30 +32,43 @@ public record JwksClusters() implements Derived<Manifest> {
     @Override
     public Manifest compute(Reader reader) {
         Manifest.Builder manifest = new Manifest.Builder();
-        JwtProviders.read(reader).byName().forEach((provider, entry) -> {
-            RemoteJWKS remote =
-                    entry.jsonWebKeySet() == null ? null : entry.jsonWebKeySet().remote();
-            if (remote != null) {
-                manifest.attempt(
-                        "JWT provider " + GoQuote.quote(provider),
-                        Set.of(),
-                        () -> manifest.add(new FixedResource(ResourceType.CLUSTER, cluster(name(provider), remote))));
-            }
-        });
+        for (ConfigEntry entry : reader.get(new Input.Entries(JWTProviderConfigEntry.KIND))) {
+            manifest.attempt(
+                    "JWT provider " + GoQuote.quote(entry.name()),
+                    Set.of(),
+                    () -> add(manifest, (JWTProviderConfigEntry) entry));
+        }
         return manifest.build();
     }
 
+    private static void add(Manifest.Builder manifest, JWTProviderConfigEntry provider) {
+        JwtProviderCheck.check(provider);
+        RemoteJWKS remote = provider.jsonWebKeySet() == null
+                ? null
+                : provider.jsonWebKeySet().remote();
+        if (remote != null) {
+            manifest.add(new FixedResource(ResourceType.CLUSTER, cluster(name(provider.name()), remote)));
+        }
+    }
+
+    /** Only DNS can resolve a host name, and the other types of cluster would ignore the URI. */
+    private static String discoveryType(String configured, Authority server) {
+        boolean usable =
+                configured.equals("LOGICAL_DNS") || (configured.equals("STATIC") && Addresses.isIp(server.host()));
+        return usable ? configured : "STRICT_DNS";
+    }
+
     private static Message cluster(String name, RemoteJWKS remote) {
-        Authority server = Authority.ofUrl("JSONWebKeySet.Remote.URI", remote.uri());
-        boolean https = remote.uri().regionMatches(true, 0, "https:", 0, "https:".length());
+        Authority server = JwtProviderCheck.server(remote);
+        boolean https = JwtProviderCheck.usesTls(remote);
         JWKSCluster options =
                 Objects.requireNonNullElse(remote.jwksCluster(), new JWKSCluster("", null, Duration.ZERO));
         Message tls = Message.any("envoy.extensions.transport_sockets.tls.v3.UpstreamTlsContext")
                 .with("common_tls_context.validation_context", validation(options.tlsCertificates()))
-                .withIf(remote.useSni(), "sni", server.host());
+                .withIf(remote.useSni(), "sni", EnvoyRanges.sni(server.host()));
         return Addresses.cluster(name, server.withDefaultPort(https ? 443 : 80).address())
-                .with("type", options.discoveryType().isEmpty() ? "STRICT_DNS" : options.discoveryType())
-                .withIf(options.connectTimeout().isPositive(), "connect_timeout", options.connectTimeout())
+                .with("type", discoveryType(options.discoveryType(), server))
+                .with("connect_timeout", EnvoyRanges.positive(options.connectTimeout()))
                 .withIf(https, "transport_socket", Message.of("name", "tls").with("typed_config", tls));
     }
 
@@ -78,9 +93,6 @@ public record JwksClusters() implements Derived<Manifest> {
         if (!ca.environmentVariable().isEmpty()) {
             return Message.of("environment_variable", ca.environmentVariable());
         }
-        Bytes bytes = ca.inlineBytes();
-        return bytes != null && !bytes.isEmpty()
-                ? Message.of("inline_bytes", Base64.getEncoder().encodeToString(bytes.array()))
-                : Message.of("inline_string", ca.inlineString());
+        return Message.of("inline_string", JwtProviderCheck.inlinePem(ca));
     }
 }

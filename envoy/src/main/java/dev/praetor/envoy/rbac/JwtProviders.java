@@ -2,6 +2,7 @@ package dev.praetor.envoy.rbac;
 
 import dev.praetor.base.Lists;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.Routes;
 import dev.praetor.envoy.input.Input;
@@ -34,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code jwt-provider} config entries by name. The JWT filter only verifies tokens and stores their payloads; the
- * RBAC filter decides. A requirement that names an unknown provider is never met.
+ * RBAC filter decides. A requirement that names an unknown or {@linkplain JwtProviderCheck invalid} provider is never
+ * met.
  */
 record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
     private static final String FILTER = "envoy.filters.http.jwt_authn";
@@ -42,7 +44,13 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
     static JwtProviders read(Reader reader) {
         Map<String, JWTProviderConfigEntry> byName = new TreeMap<>();
         for (ConfigEntry entry : reader.get(new Input.Entries(JWTProviderConfigEntry.KIND))) {
-            byName.put(entry.name(), (JWTProviderConfigEntry) entry);
+            JWTProviderConfigEntry provider = (JWTProviderConfigEntry) entry;
+            try {
+                JwtProviderCheck.check(provider);
+                byName.put(entry.name(), provider);
+            } catch (UnavailableException invalid) {
+                // JwksClusters reports it.
+            }
         }
         return new JwtProviders(byName);
     }
@@ -203,14 +211,14 @@ record JwtProviders(Map<String, JWTProviderConfigEntry> byName) {
                 .with("http_uri.cluster", JwksClusters.name(provider))
                 .with("http_uri.timeout", Duration.ofMillis(Math.max(0, remote.requestTimeoutMs())))
                 .with("async_fetch.fast_listener", remote.fetchAsynchronously())
-                .withIf(remote.cacheDuration().isPositive(), "cache_duration", remote.cacheDuration());
+                .with("cache_duration", EnvoyRanges.positive(remote.cacheDuration()));
         JWKSRetryPolicy retries = remote.retryPolicy();
         if (retries != null) {
             keys = keys.with("retry_policy.num_retries", Math.max(0, retries.numRetries()));
             if (retries.retryPolicyBackOff() instanceof RetryPolicyBackOff(Duration base, Duration max)
                     && base.isPositive()) {
-                keys = keys.with("retry_policy.retry_back_off.base_interval", base)
-                        .withIf(max.isPositive(), "retry_policy.retry_back_off.max_interval", max);
+                keys = keys.with("retry_policy.retry_back_off.base_interval", EnvoyRanges.positive(base))
+                        .with("retry_policy.retry_back_off.max_interval", EnvoyRanges.positive(max));
             }
         }
         return keys;

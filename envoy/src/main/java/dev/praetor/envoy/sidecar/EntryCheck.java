@@ -2,12 +2,17 @@ package dev.praetor.envoy.sidecar;
 
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.MemoryLimitException;
+import dev.praetor.envoy.common.AccessLogs;
+import dev.praetor.envoy.common.Addresses;
+import dev.praetor.envoy.common.ConfigValues;
 import dev.praetor.envoy.common.FixedResource;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.common.TlsLimits;
 import dev.praetor.envoy.extension.Extensions;
+import dev.praetor.envoy.inbound.ExposedPaths;
 import dev.praetor.envoy.outbound.ChainRoutes;
 import dev.praetor.envoy.outbound.RouteCheck;
+import dev.praetor.envoy.rbac.JwtProviderCheck;
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.EncodingException;
@@ -15,6 +20,8 @@ import dev.praetor.envoy.type.Message;
 import dev.praetor.envoy.type.Meter;
 import dev.praetor.envoy.type.UserJson;
 import dev.praetor.model.catalog.EnvoyExtension;
+import dev.praetor.model.catalog.ExposeConfig;
+import dev.praetor.model.catalog.TransparentProxyConfig;
 import dev.praetor.model.config.chain.ServiceRouterConfigEntry;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
@@ -24,6 +31,9 @@ import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.UpstreamConfig;
 import dev.praetor.model.config.entry.UpstreamConfiguration;
+import dev.praetor.model.config.gateway.IngressGatewayConfigEntry;
+import dev.praetor.model.config.intention.JWTProviderConfigEntry;
+import dev.praetor.model.wire.Codecs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,9 +54,12 @@ public final class EntryCheck {
         if (entry instanceof ProxyConfigEntry proxies) {
             check.extensions(proxies.envoyExtensions());
             check.proxyConfig(proxies.config());
+            check.listeners(proxies.expose(), proxies.transparentProxy());
+            check.attempt("", () -> AccessLogs.forFilters(proxies.accessLogs()));
         } else if (entry instanceof ServiceConfigEntry service) {
             check.extensions(service.envoyExtensions());
             check.upstreams(service.upstreamConfig());
+            check.listeners(service.expose(), service.transparentProxy());
         } else if (entry instanceof ServiceRouterConfigEntry router) {
             check.routes("Routes", Lists.orEmpty(router.routes()), ChainRoutes::route);
         } else if (entry instanceof ServiceSplitterConfigEntry splitter) {
@@ -57,8 +70,22 @@ public final class EntryCheck {
                             .withAll(ChainRoutes.headers("response", split.responseHeaders())));
         } else if (entry instanceof MeshConfigEntry mesh) {
             check.handshake(mesh.tls());
+        } else if (entry instanceof JWTProviderConfigEntry provider) {
+            check.attempt("", () -> JwtProviderCheck.check(provider));
+        } else if (entry instanceof IngressGatewayConfigEntry ingress) {
+            Lists.orEmpty(ingress.listeners()).forEach(listener -> check.port("the listener port", listener.port()));
         }
         return List.copyOf(check.errors);
+    }
+
+    private void listeners(ExposeConfig expose, TransparentProxyConfig transparent) {
+        Lists.orEmpty(expose.paths())
+                .forEach(path -> attempt("invalid Expose.Paths: ", () -> ExposedPaths.check(path)));
+        port("TransparentProxy.OutboundListenerPort", transparent.outboundListenerPort());
+    }
+
+    private void port(String setting, int port) {
+        attempt("", () -> Addresses.requirePort(setting, port));
     }
 
     private void handshake(@Nullable MeshTLSConfig tls) {
@@ -94,6 +121,7 @@ public final class EntryCheck {
         if (config == null) {
             return;
         }
+        port("Config.bind_port", new ConfigValues(config).read("bind_port", Codecs.INT));
         new TreeMap<>(config).forEach((key, value) -> {
             if (!(value instanceof String json) || json.isEmpty()) {
                 return;

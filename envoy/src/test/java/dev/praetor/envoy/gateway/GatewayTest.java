@@ -19,6 +19,7 @@ import dev.praetor.envoy.testing.Recordings;
 import dev.praetor.envoy.testing.Scenario;
 import dev.praetor.envoy.type.Message;
 import dev.praetor.model.catalog.ServiceAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -104,6 +105,60 @@ class GatewayTest {
 
         assertThat(routes).map(route -> route.string("match.prefix")).containsExactly(matched.split(","));
         assertThat(routes).map(route -> route.string("route.prefix_rewrite")).containsOnly(path);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/, /api", "/v1/, /v2"})
+    void keepsTheSlashAfterARewrittenPrefix(String prefix, String path) {
+        String rule = ("{'Matches': [{'Path': {'Match': 'prefix', 'Value': '%s'}}], 'Filters': {'URLRewrite': {'Path':"
+                        + " '%s'}}, 'Services': [{'Name': 'a'}]}")
+                .formatted(prefix, path);
+
+        assertThat(routes(new ProxyResources(scenario(API, route("r", rule)), "gw")))
+                .map(route -> route.message("match") + " " + route.string("route.prefix_rewrite"))
+                .containsExactly("{path=" + prefix + "} " + path, "{prefix=" + prefix + "} " + path + "/");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exact, true, true", "regex, true, true", "exact, false,", "present, true,"})
+    void anInvertedPatternMatchesAMissingHeader(String match, boolean invert, Boolean missingIsEmpty) {
+        String rule =
+                "{'Matches': [{'Headers': [{'Match': '%s', 'Name': 'h', 'Value': 'v', 'Invert': %s}]}], 'Services': [{'Name': 'a'}]}"
+                        .formatted(match, invert);
+        Message route = routes(new ProxyResources(scenario(API, route("r", rule)), "gw"))
+                .getFirst();
+
+        assertThat(route.messages("match.headers").getFirst().get("treat_missing_header_as_empty"))
+                .isEqualTo(missingIsEmpty);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0s,", "1ns, PT0.001S", "5s, PT5S"})
+    void sendsOnlyEjectionTimesThatEnvoyAccepts(String configured, Duration sent) {
+        String rule = "{'Services': [{'Name': 'a', 'Limits': {'PassiveHealthCheck': {'BaseEjectionTime': '%s'}}}]}"
+                .formatted(configured);
+        Message cluster = new ProxyResources(scenario(API, route("r", rule)), "gw").tree(CLUSTER, "a.");
+
+        assertThat(cluster.get("outlier_detection.base_ejection_time")).isEqualTo(sent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, V4_ONLY", "::1, V4_PREFERRED"})
+    void resolvesHostNamesToIpv6OnlyOnAGatewayThatHasIt(String address, String family) {
+        ProxyResources gateway = new ProxyResources(
+                scenario(
+                        "{'service': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Address': '" + address
+                                + "', 'Port': 1}}",
+                        "{'service': {'Name': 'db', 'Address': 'db.localhost', 'Port': 2}}",
+                        "{'config': {'Kind': 'service-defaults', 'Name': 'ext', 'Destination': {'Addresses':"
+                                + " ['ext.localhost'], 'Port': 3}}}",
+                        "{'config': {'Kind': 'terminating-gateway', 'Name': 'gw', 'Services': [{'Name': 'db'},"
+                                + " {'Name': 'ext'}]}}"),
+                "gw");
+
+        assertThat(List.of("db.", "destination."))
+                .map(name -> gateway.tree(CLUSTER, name).string("dns_lookup_family"))
+                .containsOnly(family);
     }
 
     @Test

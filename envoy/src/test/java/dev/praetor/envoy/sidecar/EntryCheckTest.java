@@ -37,6 +37,11 @@ final class EntryCheckTest {
         mesh | "TLS": {"Incoming": {"ECDHCurves": ["X25519MLKEM768"], "TLSMaxVersion": "TLSv1_2"}} | share no curve for TLSv1_2
         mesh | "TLS": {"Incoming": {"TLSMinVersion": "TLSv1_3"}, "Outgoing": {"TLSMaxVersion": "TLSv1_2"}} | version TLSv1_3 is above the maximum version TLSv1_2
         mesh | "TLS": {"Outgoing": {"CipherSuites": ["TLS_RSA_WITH_AES_128_CBC_SHA"], "TLSMaxVersion": "TLSv1_2"}} | share no ECDSA suite
+        proxy-defaults | "AccessLogs": {"Enabled": true, "TextFormat": "100%"} | AccessLogs.TextFormat has a % at offset 3
+        proxy-defaults | "Config": {"bind_port": 65536} | Config.bind_port 65536 is not between 0 and 65535
+        service-defaults | "Expose": {"Paths": [{"ListenerPort": -1}]} | Expose.Paths: ListenerPort -1
+        ingress-gateway | "Listeners": [{"Port": 70000}] | port 70000 is not between
+        jwt-provider | "JSONWebKeySet": {"Remote": {"URI": "/keys"}} | expected a URL with a scheme and a host
         """)
     void namesTheInvalidSetting(String kind, String fields, String expected) {
         assertThat(errors(kind, fields)).singleElement().asString().contains(expected);

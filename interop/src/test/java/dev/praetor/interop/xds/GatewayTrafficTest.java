@@ -6,6 +6,7 @@ import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.xds.TestMesh.Node;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,29 @@ final class GatewayTrafficTest {
         mesh.awaitStatus(ingressPort, "/", 403);
         mesh.awaitStatus(apiPort, "/", 200);
 
+        followsTheIntentOfEntriesWhereEnvoyDiffers(agent, apiPort);
         servesTheOptionsOfCurrentClients(agent, dnsPort);
+    }
+
+    /** The requests have neither header, and would use Envoy's default curves. */
+    private void followsTheIntentOfEntriesWhereEnvoyDiffers(Node agent, int port) {
+        HttpResponse<String> mismatch = agent.agent().put("/v1/config?token=" + ROOT, """
+            {"Kind": "mesh", "TLS": {"Incoming": {"ECDHCurves": ["P-384"]}, "Outgoing": {"ECDHCurves": ["P-256"]}}}\
+            """);
+        assertThat(mismatch.statusCode() + " " + mismatch.body())
+                .startsWith("500 ")
+                .contains("share no curve");
+        """
+        {"Kind": "mesh", "TLS": {"Incoming": {"ECDHCurves": ["P-384"]}}}
+        {"Kind": "service-intentions", "Name": "shop", "Sources": [{"Name": "api", "Permissions": [{"Action": "deny", "HTTP": {"PathPrefix": "/api/admin", "Header": [{"Name": "x-role", "Exact": "admin", "Invert": true}]}}, {"Action": "allow", "HTTP": {"PathPrefix": "/"}}]}]}
+        {"Kind": "http-route", "Name": "shop", "Parents": [{"Name": "api"}], "Rules": [{"Matches": [{"Headers": [{"Match": "exact", "Name": "x-canary", "Value": "yes", "Invert": true}]}], "Filters": {"URLRewrite": {"Path": "/api"}}, "Services": [{"Name": "shop", "Limits": {"PassiveHealthCheck": {"BaseEjectionTime": "0s"}}}]}]}
+        """.lines().forEach(entry -> put(agent, "/v1/config", entry));
+
+        mesh.awaitStatus(port, "/admin", 403);
+        Map.of("/cart", "/api/cart", "/", "/api")
+                .forEach((path, rewritten) -> TestMesh.eventually(
+                        () -> assertThat(mesh.get(port, path).headers().firstValue("X-Path"))
+                                .hasValue(rewritten)));
     }
 
     /** The entries have the shape in which Consul 2.0's Go client sends them. The gRPC service is the agent's own. */

@@ -1,5 +1,7 @@
-package dev.praetor.envoy.outbound;
+package dev.praetor.envoy.common;
 
+import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.type.Message;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,16 +12,40 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Envoy's substitutions in header values, such as {@code %REQ(x-id)%}, from the resource {@code operators.txt}. */
-final class CommandOperators {
+/** Envoy's substitutions in header values and access logs, such as {@code %REQ(x-id)%}, from the resource {@code operators.txt}. */
+public final class CommandOperators {
     private static final Pattern SUBSTITUTION = Pattern.compile("%%|%([A-Z0-9_]++)((?:\\(.*?\\))?(?::[0-9]++)?)%");
     private static final Map<String, Pattern> ARGUMENTS = load();
 
     private CommandOperators() {}
 
+    /**
+     * Checks a format, or every string in a tree of formats. The error omits it, because it may be a credential.
+     *
+     * @throws UnavailableException if Envoy would reject it
+     */
+    public static void require(String subject, @Nullable Object format) {
+        switch (format) {
+            case String text -> requireText(subject, text);
+            case Message object -> require(subject, object.fields());
+            case Map<?, ?> object -> object.values().forEach(member -> require(subject, member));
+            case List<?> list -> list.forEach(element -> require(subject, element));
+            case null, default -> {}
+        }
+    }
+
+    private static void requireText(String subject, String format) {
+        int offset = firstInvalid(format);
+        if (offset >= 0) {
+            throw UnavailableException.failed(subject + " has a % at offset " + offset
+                    + " that starts no valid Envoy command operator; write %% for a percent sign");
+        }
+    }
+
     /** Returns the offset of the first percent sign that Envoy would reject, or -1. */
-    static int firstInvalid(String value) {
+    private static int firstInvalid(String value) {
         Matcher matcher = SUBSTITUTION.matcher(value);
         for (int at = value.indexOf('%'); at >= 0; at = value.indexOf('%', matcher.end())) {
             if (!matcher.region(at, value.length()).lookingAt()) {
