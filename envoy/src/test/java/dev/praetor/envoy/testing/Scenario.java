@@ -9,6 +9,7 @@ import dev.praetor.envoy.input.Input;
 import dev.praetor.envoy.input.Instance;
 import dev.praetor.envoy.input.IntentionRule;
 import dev.praetor.envoy.input.LeafCertificate;
+import dev.praetor.envoy.input.PeerBundle;
 import dev.praetor.envoy.input.Proxy;
 import dev.praetor.envoy.input.Server;
 import dev.praetor.envoy.input.ServiceSettings;
@@ -82,11 +83,23 @@ public final class Scenario {
     private final Map<Key<?>, Supplier<?>> overrides = new HashMap<>();
 
     private final Map<String, Scenario> otherDatacenters = new TreeMap<>();
-    private final Peers peers = new Peers();
+    private final Peers peers;
 
     private Scenario(Map<String, Object> definition) {
         this.definition = definition;
+        this.peers = new Peers();
         objects(definition.get("steps")).forEach(this::play);
+    }
+
+    private Scenario(Scenario original) {
+        definition = original.definition;
+        peers = original.peers;
+        entries.putAll(original.entries);
+        services.putAll(original.services);
+        queries.putAll(original.queries);
+        virtualIps.putAll(original.virtualIps);
+        overrides.putAll(original.overrides);
+        otherDatacenters.putAll(original.otherDatacenters);
     }
 
     public static Scenario load(String name) {
@@ -119,6 +132,26 @@ public final class Scenario {
     public Scenario then(String steps) {
         objects(Recordings.parse("{\"steps\": [" + steps + "]}").get("steps")).forEach(this::play);
         return this;
+    }
+
+    /** Returns a copy in which a config entry is stored without validation. */
+    public Scenario with(ConfigEntry entry) {
+        Scenario copy = new Scenario(this);
+        copy.entries.put(new Input.Entry(entry.kind(), entry.name()), entry);
+        return copy;
+    }
+
+    /** Returns the config entries in the order of their steps. */
+    public List<ConfigEntry> entries() {
+        return List.copyOf(entries.values());
+    }
+
+    /** Returns the IDs of all registered sidecars and gateways. */
+    public List<String> proxyIds() {
+        return services.values().stream()
+                .filter(service -> !service.kind().isEmpty())
+                .map(NodeService::id)
+                .toList();
     }
 
     public Evaluator evaluator() {
@@ -286,16 +319,23 @@ public final class Scenario {
                 Map.of("grpc_tls_port", "8503"));
     }
 
+    /** Returns the known peers of each exported service. */
     private Map<String, List<String>> exports() {
-        return entries.get(new Input.Entry(ExportedServicesConfigEntry.KIND, "default"))
-                        instanceof ExportedServicesConfigEntry entry
-                ? entry.services().stream()
-                        .collect(Collectors.toMap(
-                                ExportedService::name,
-                                service -> service.consumers().stream()
-                                        .map(ServiceConsumer::peer)
-                                        .toList()))
-                : Map.of();
+        Map<String, List<String>> exports = new HashMap<>();
+        if (entries.get(new Input.Entry(ExportedServicesConfigEntry.KIND, "default"))
+                instanceof ExportedServicesConfigEntry entry) {
+            for (ExportedService service : entry.services()) {
+                List<String> consumers =
+                        service.consumers().stream().map(ServiceConsumer::peer).toList();
+                exports.put(
+                        service.name(),
+                        peers.bundles(consumers::contains).stream()
+                                .map(PeerBundle::peer)
+                                .toList());
+            }
+        }
+        exports.values().removeIf(List::isEmpty);
+        return exports;
     }
 
     private ServiceSettings settings(String name) {
