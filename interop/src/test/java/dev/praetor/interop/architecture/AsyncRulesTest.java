@@ -46,10 +46,7 @@ class AsyncRulesTest {
 
     @Test
     void onlyReplyDefersAnOperation() {
-        assertThat(classesWith("done\\(\\)\\.then\\("))
-                .as("use Reply.defer")
-                .contains("Reply")
-                .isSubsetOf("Reply", "DoctorEndpoint");
+        assertThat(classesWith("done\\(\\)\\.then\\(")).as("use Reply.defer").containsExactly("Reply");
     }
 
     @Test
@@ -65,7 +62,8 @@ class AsyncRulesTest {
                         "\\(2 \\* " + delay)))
                 .as("use Backoff")
                 .contains("Backoff")
-                .isSubsetOf("Backoff", "HealthView", "ViewPolicy");
+                // The pause between two views depends on how long the last one lived, not on a count of failures.
+                .isSubsetOf("Backoff", "ViewPolicy");
     }
 
     @Test

@@ -87,13 +87,13 @@ public record DoctorEndpoint(
                 QuerySourceCodec.ZERO,
                 "",
                 new QueryOptionsBuilder().token(common.token(request)).build());
-        Reply<List<Observation>> dns = optional(Reply.done().then(_ -> features.dns()));
+        Reply<List<Observation>> dns = optional(Reply.defer(features::dns));
         Reply<List<Observation>> peerings = optional(features.peerings(call.options(), common.caller(request)));
         Reply<List<Observation>> proxies = mesh.wasTlsPortDialed()
                 ? optional(guard.permissions(request)
                         .map(granted -> ProxyCheck.of(mesh.statuses(granted), mesh.localChecks())))
                 : Reply.of(List.of());
-        Reply<Permissions> token = within(TOKEN_TIMEOUT, Reply.done().then(_ -> guard.permissions(request)));
+        Reply<Permissions> token = within(TOKEN_TIMEOUT, Reply.defer(() -> guard.permissions(request)));
         return within(SERVER_TIMEOUT, api.router().call(RecoveryMethods.DOCTOR, call, common.caller(request)))
                 .map(RpcResponse::value)
                 .otherwise(cause -> withoutServers(token, guard, cause))

@@ -6,6 +6,7 @@ import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
@@ -49,8 +50,7 @@ final class HealthView {
     /** This many streams in a row may end before their snapshot is complete. */
     private static final int MAX_ATTEMPTS = 3;
 
-    /** An offline view retries after one second, then doubles the delay this many times. */
-    private static final int MAX_BACKOFF_DOUBLINGS = 3;
+    private static final Backoff OFFLINE_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
 
     /** Decoded instances take about this many times the size of their events. */
     private static final int DECODED_SIZE_FACTOR = 8;
@@ -337,8 +337,7 @@ final class HealthView {
     }
 
     private synchronized Duration retryDelay() {
-        long millis = 1000L << Math.clamp(attempts - 1L, 0, MAX_BACKOFF_DOUBLINGS);
-        return Duration.ofMillis(millis / 2 + context.random().nextLong(millis / 2));
+        return OFFLINE_BACKOFF.jitteredBelow(attempts, context.random());
     }
 
     private void end(Status status) {
