@@ -190,6 +190,15 @@ groups:
           summary: "RPCs from {{ $labels.instance }} keep finding no server or no leader"
           description: Run "praetor doctor" on that agent.
 
+      - alert: PraetorDnsUsesLastResults
+        expr: rate(consul_dns_outage_reads[2m]) > 0
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "DNS on {{ $labels.instance }} reaches no server, so its results may list failed instances"
+          description: Run "praetor doctor" on that agent, and do not restart it. See local-reads.md.
+
       - alert: PraetorRegistrationBlocked
         expr: >-
           increase(consul_acl_blocked_node_registration[10m]) > 0

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.build.Ports;
+import dev.praetor.interop.agent.DnsLookup;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
@@ -52,6 +54,7 @@ final class AlertRulesTest {
 
     private final Map<String, TestAgent> agents = new TreeMap<>();
     private final Set<String> fired = new HashSet<>();
+    private final DnsLookup dns = new DnsLookup(Ports.free(1).getFirst());
     private AlertRules rules;
 
     @AfterEach
@@ -83,7 +86,7 @@ final class AlertRulesTest {
         for (String name : SERVERS) {
             start(name, "-server", "-bootstrap-expect=3");
         }
-        start("client", "-config-dir=" + directory.resolve("services"));
+        start("client", "-config-dir=" + directory.resolve("services"), "-dns-port=" + dns.port());
         eventually(() ->
                 assertThat(scrape().sum("consul_autopilot_failure_tolerance")).isPositive());
     }
@@ -248,6 +251,7 @@ final class AlertRulesTest {
             String kept = agent("s1").get(path).body().replaceFirst("(CleanupDeadServers\": ?)true", "$1false");
             assertThat(agent("s1").put(path, kept).statusCode()).isEqualTo(200);
         });
+        eventually(() -> assertThat(dns.addresses("missing.service.consul")).isEqualTo("NXDOMAIN"));
         Scrape before = scrape();
 
         agent("s1").kill();
@@ -265,6 +269,10 @@ final class AlertRulesTest {
         Scrape allDown = scrape();
         assertThat(agent("client").get("/v1/kv/a" + AS_ROOT).statusCode()).isEqualTo(500);
         assertFires("PraetorClientRpcFailing", allDown, this::scrape);
+        assertFires("PraetorDnsUsesLastResults", allDown, () -> {
+            assertThat(dns.addresses("missing.service.consul")).isEqualTo("NXDOMAIN");
+            return scrape();
+        });
 
         // The alert outlasts every range in the rules, and needs no agent that still runs.
         agent("client").kill();
