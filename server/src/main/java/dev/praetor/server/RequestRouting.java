@@ -31,6 +31,7 @@ import dev.praetor.server.route.AppliedIndex;
 import dev.praetor.server.route.CallObserver;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.ForwardedReads;
+import dev.praetor.server.route.HeldTokens;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.LeaderTokens;
 import dev.praetor.server.route.Placement;
@@ -65,6 +66,7 @@ final class RequestRouting implements Router, AutoCloseable {
     final DatacenterRoutes datacenters;
     final Replication replication;
     final TokenResolver tokens;
+    final HeldTokens agentTokens;
     final GuardedCalls guard;
 
     private final ServerSettings settings;
@@ -127,6 +129,7 @@ final class RequestRouting implements Router, AutoCloseable {
                 tools.leaderExecutor(),
                 tools.leaderObserver());
         tokens = settings.acl().enabled() ? createTokenResolver() : TokenResolver.OFF;
+        agentTokens = new HeldTokens(tokens, hold, () -> !consensus.members().isEmpty());
         guard = new GuardedCalls(tokens, this::hasInitialTokens);
         dispatch = new ServerRouter(
                 services,

@@ -2,6 +2,7 @@ package dev.praetor.server;
 
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ExpiryClock;
@@ -13,6 +14,7 @@ import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.replicas.ReplicaReport;
 import dev.praetor.protocol.Router;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.CallHandler;
@@ -299,9 +301,14 @@ public final class ServerNode implements AutoCloseable {
         return calls;
     }
 
-    /** Returns the token resolver for requests that the enclosing agent handles itself. */
+    /** Returns the token resolver of this server's RPCs. */
     public TokenResolver tokenResolver() {
         return routing.tokens;
+    }
+
+    /** Resolves a token for a request that the enclosing agent handles itself. */
+    public Reply<Permissions> permissionsOf(String token) {
+        return routing.agentTokens.of(token);
     }
 
     /** Returns the admission check for change streams. */

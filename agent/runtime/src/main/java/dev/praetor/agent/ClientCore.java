@@ -98,18 +98,29 @@ record ClientCore(
                 new ClientRouter(direct, hold, times), gossip.servers()::areConsul, dialer, servers, times, timers);
         Router router = new ThrottledRouter(
                 peering, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, time.clock());
-        ClientReads reads = new ClientReads(
-                config,
-                new ClientReads.Context(datacenter, agent.permissions, agent.metrics, time.clock(), timers, random),
-                new ClientReads.Servers(
-                        new CountedRouter(router, agent.metrics), dialer, connectionPool, servers, servers),
-                GrpcTelemetry.ofClient(agent.metrics));
         RemoteTokenResolver tokens = new RemoteTokenResolver(
                 config.remoteAcls(),
                 new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, agent.blocking),
                 () -> AclLookup.EMPTY,
                 agent.access.observer(),
                 time.clock());
+        FirstServerGate gate = new FirstServerGate(
+                tokens::of, hold, () -> !gossip.servers().alive().isEmpty());
+        if (config.remote().lan().isEmpty() || tokens.allowsWhenDown()) {
+            // An agent that is not about to join, or whose down policy allows, has no reason to wait.
+            gate.open();
+        }
+        agent.timers.schedule(times.hold(), gate::endWait);
+        ClientReads reads = new ClientReads(
+                config,
+                new ClientReads.Context(datacenter, agent.permissions, agent.metrics, time.clock(), timers, random),
+                new ClientReads.Servers(
+                        new CountedRouter(gate.observing(router), agent.metrics),
+                        dialer,
+                        connectionPool,
+                        servers,
+                        servers),
+                GrpcTelemetry.ofClient(agent.metrics));
         return new ClientCore(
                 loops,
                 connectionPool,
@@ -119,7 +130,7 @@ record ClientCore(
                 peering,
                 reads,
                 new SnapshotClient(servers, new SnapshotDialer(dialer)::open, agent.blocking),
-                FirstServerGate.around(tokens, agent, gossip));
+                gate);
     }
 
     @Override

@@ -52,7 +52,7 @@ final class DeferredComponent<T> {
         return Objects.requireNonNull(created, "component has not started yet");
     }
 
-    /** Publishes the component and completes all waiters on this thread. Repeating the call has no effect. */
+    /** Publishes the component and completes all waiters on this thread. Call only once. */
     void complete(T component) {
         List<PendingReply<T>> all;
         synchronized (this) {

@@ -1,67 +1,84 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
-import dev.praetor.agent.cluster.GossipPools;
-import dev.praetor.agent.cluster.ServerArrivals;
-import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.auth.remote.RemoteTokenResolver;
+import dev.praetor.server.route.LeaderHold;
+import java.util.function.BooleanSupplier;
 
 /**
- * Keeps a client agent from denying tokens before it has found its first server. The down policy is meant for an outage,
+ * Keeps a client agent from denying tokens before a server has responded to it. The down policy is meant for an outage,
  * in which tokens in use are cached. A starting agent has cached none, so every application would get 403 or an empty
  * list, and would take that as final.
  *
- * <p>A lookup is always attempted, because an agent without gossip can reach a server that rejects its heartbeats. If it
- * ends in the down policy, it waits for a server or the end of the wait, and then is repeated or fails with a retryable
- * error. Once a server has been found, the gate has no effect. Thread-safe.
+ * <p>Finding a server through gossip is not enough. After a power failure, for example, the servers gossip long before
+ * they have a leader. The gate therefore opens with the first lookup or other RPC that a server has handled. Until then,
+ * a lookup that ends in the down policy is repeated, and fails with a retryable error once the wait has ended.
+ * Thread-safe.
  */
 final class FirstServerGate implements LocalPermissions {
 
     private final LocalPermissions resolver;
-    private final DeferredComponent<Boolean> waitEnded = new DeferredComponent<>();
-    private volatile boolean found;
+    private final LeaderHold hold;
+    private final BooleanSupplier knowsServer;
+    private volatile boolean waiting = true;
+    private volatile boolean open;
 
-    FirstServerGate(LocalPermissions resolver) {
+    FirstServerGate(LocalPermissions resolver, LeaderHold hold, BooleanSupplier knowsServer) {
         this.resolver = resolver;
+        this.hold = hold;
+        this.knowsServer = knowsServer;
     }
 
-    /** Adds a gate if the agent is about to join, and its down policy denies. Other agents have no reason to wait. */
-    static LocalPermissions around(RemoteTokenResolver resolver, AgentContext agent, GossipPools gossip) {
-        if (agent.config.remote().lan().isEmpty() || resolver.allowsWhenDown()) {
-            return resolver::of;
-        }
-        FirstServerGate gate = new FirstServerGate(resolver::of);
-        gossip.pools().lanEvents().add(new ServerArrivals(gate::serverFound));
-        if (!gossip.servers().alive().isEmpty()) {
-            gate.serverFound();
-        }
-        agent.timers.schedule(agent.config.get(RpcKeys.HOLD_TIMEOUT), gate::endWait);
-        return gate;
-    }
-
-    void serverFound() {
-        found = true;
-        endWait();
+    /** Lets the down policy apply from now on. */
+    void open() {
+        open = true;
     }
 
     void endWait() {
-        waitEnded.complete(true);
+        waiting = false;
+    }
+
+    /** Returns a router that opens the gate. A server without a leader still responds to the other kinds of RPC. */
+    Router observing(Router router) {
+        return new Router() {
+            @Override
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                Reply<RpcResponse<R>> reply = router.call(method, request, caller);
+                return open || method.routing().kind() != Routing.Kind.LEADER
+                        ? reply
+                        : reply.map(response -> {
+                            open();
+                            return response;
+                        });
+            }
+        };
     }
 
     @Override
     public Reply<Permissions> of(String token) {
-        if (found) {
-            return resolver.of(token);
-        }
-        return resolver.of(token)
-                .then(permissions ->
-                        permissions.isFallback() ? waitEnded.get().then(_ -> repeat(token)) : Reply.of(permissions));
+        return open ? resolver.of(token) : hold.call(false, () -> attempt(token));
     }
 
-    private Reply<Permissions> repeat(String token) {
-        return found ? resolver.of(token) : Reply.failed(new RpcException("No known Consul servers"));
+    private Reply<Permissions> attempt(String token) {
+        boolean wasOpen = open;
+        return resolver.of(token).then(permissions -> {
+            if (wasOpen || !permissions.isFallback()) {
+                open();
+                return Reply.of(permissions);
+            }
+            TryAgainException unknown = knowsServer.getAsBoolean()
+                    ? new TryAgainException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER)
+                    : new TryAgainException("No known Consul servers");
+            return Reply.failed(waiting ? unknown : RpcException.from(unknown));
+        });
     }
 }

@@ -1,7 +1,6 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
-import dev.praetor.agent.acl.ServerPermissions;
 import dev.praetor.agent.autoconfig.ServerEnrollment;
 import dev.praetor.agent.cluster.GatewayFederation;
 import dev.praetor.agent.cluster.GossipPools;
@@ -279,7 +278,7 @@ record ServerCore(
 
     @Override
     public LocalPermissions permissions() {
-        return new ServerPermissions(node.tokenResolver());
+        return node::permissionsOf;
     }
 
     @Override

@@ -11,9 +11,18 @@ import dev.praetor.agent.start.StartException;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
 import dev.praetor.build.Ports;
 import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Encodings;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.route.LeaderHold;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,9 +31,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +45,15 @@ import org.junit.jupiter.api.io.TempDir;
 class AgentReadinessTest {
 
     private static final String ACLS = "acl { enabled = true, default_policy = \"deny\" }\n";
+
+    private static final Permissions DOWN = new Permissions(Authorizer.nothing(), Permissions.FALLBACK_ACCESSOR);
+
+    private final ManualTimers timers = new ManualTimers(new ManualClock());
+    private Permissions resolved = DOWN;
+    private final FirstServerGate gate = new FirstServerGate(
+            _ -> Reply.of(resolved),
+            LeaderHold.ofClient(Duration.ofSeconds(7), timers, Runnable::run, new Random(1)),
+            () -> true);
 
     @AutoClose
     private final HttpClient http = HttpClient.newHttpClient();
@@ -79,18 +97,44 @@ class AgentReadinessTest {
     }
 
     @Test
-    void lookupWaitsForTheFirstServerButNotInALaterOutage() {
-        Permissions down = new Permissions(Authorizer.nothing(), Permissions.FALLBACK_ACCESSOR);
-        Iterator<Permissions> lookups =
-                List.of(down, Permissions.UNLIMITED, down).iterator();
-        FirstServerGate gate = new FirstServerGate(_ -> Reply.of(lookups.next()));
+    void lookupWaitsForTheFirstResponseButNotInALaterOutage() {
+        List<Outcome<Permissions>> outcomes = lookUp();
+        timers.advance(Duration.ofSeconds(5));
+        assertThat(outcomes).isEmpty();
+        resolved = Permissions.UNLIMITED;
+        timers.advance(Duration.ofSeconds(1));
+        assertThat(outcomes).isEqualTo(List.of(new Outcome.Success<>(Permissions.UNLIMITED)));
+        resolved = DOWN;
+        assertThat(lookUp()).isEqualTo(List.of(new Outcome.Success<>(DOWN)));
+    }
+
+    @Test
+    void downPolicyAppliesOnlyOnceAServerWithALeaderHasResponded() {
+        gate.endWait();
+        respondTo(StatusMethods.LEADER);
+        assertThat(lookUp())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Outcome.Failure.class,
+                        failure -> assertThat(failure.cause()).hasMessage("No cluster leader"));
+        respondTo(HealthMethods.NODE_CHECKS);
+        assertThat(lookUp()).isEqualTo(List.of(new Outcome.Success<>(DOWN)));
+    }
+
+    private List<Outcome<Permissions>> lookUp() {
         List<Outcome<Permissions>> outcomes = new ArrayList<>();
         gate.of("secret").whenDone(outcomes::add);
-        assertThat(outcomes).isEmpty();
-        gate.serverFound();
-        gate.of("secret").whenDone(outcomes::add);
-        assertThat(outcomes)
-                .isEqualTo(List.of(new Outcome.Success<>(Permissions.UNLIMITED), new Outcome.Success<>(down)));
+        return outcomes;
+    }
+
+    private <Q> void respondTo(Method<Q, ?> method) {
+        gate.observing(AgentReadinessTest::respond)
+                .call(method, method.requestCodec().zero(), Caller.SELF)
+                .whenDone(_ -> {});
+    }
+
+    private static <Q, R> Reply<RpcResponse<R>> respond(Method<Q, R> method, Q request, Caller caller) {
+        return Reply.of(new RpcResponse<>(method.replyCodec().zero(), Encodings.NONE));
     }
 
     private Agent start(String settings) throws ConfigException, StartException {
