@@ -63,7 +63,8 @@ public final class ClientReads implements AutoCloseable {
 
     public ClientReads(RuntimeConfig config, Context agent, Servers servers, GrpcObserver observer) {
         ServerProbe probe = ServerProbe.over(servers.connections(), agent.datacenter());
-        outage = new ServerOutage(servers.current(), servers.all(), probe, agent.timers(), agent.random());
+        outage = new ServerOutage(
+                servers.current(), servers.all(), probe, agent.clock(), agent.timers(), agent.random());
         boolean enabled = config.get(RpcKeys.USE_LOCAL_READS);
         boolean deniesInOutage =
                 config.get(AclKeys.ENABLED) && config.remoteAcls().downPolicy().equals("deny");

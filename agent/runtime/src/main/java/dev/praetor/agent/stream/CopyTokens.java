@@ -6,6 +6,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.auth.Permissions;
+import java.util.Collections;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -51,7 +52,7 @@ final class CopyTokens {
     }
 
     Set<String> all() {
-        return Set.copyOf(tokens.keySet());
+        return Collections.unmodifiableSet(tokens.keySet());
     }
 
     void forget(String token) {

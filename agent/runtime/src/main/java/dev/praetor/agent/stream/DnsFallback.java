@@ -14,12 +14,13 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /**
  * The router that keeps DNS working while no server responds. It records the result of every stale read in
  * {@link OutageCopies}. When a repeated read is slow or fails, {@link ServerOutage} decides whether to use that result.
- * During an outage no read waits for a server, so unknown names fail at once and cannot crowd out known ones.
- * Thread-safe.
+ * After the first seconds of an outage no read waits for a server, so unknown names fail at once and cannot crowd out
+ * known ones. Thread-safe.
  */
 final class DnsFallback implements Router {
 
@@ -29,7 +30,7 @@ final class DnsFallback implements Router {
     /** The age up to which a copy is used as soon as an outage is detected. */
     private static final Duration RECENT = Duration.ofSeconds(30);
 
-    /** How much longer a read waits otherwise. The total stays below a resolver's usual timeout of 5 seconds. */
+    /** How long into an outage other reads wait. The total stays below a resolver's usual timeout of 5 seconds. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private final Router router;
@@ -56,7 +57,7 @@ final class DnsFallback implements Router {
         }
         DnsRead<Q, R> read = new DnsRead<>(method, request);
         if (outage.isOngoing()) {
-            return fromCopy(read);
+            return afterGrace(read, () -> copies.lookUp(read, router, caller));
         }
         if (!copies.contains(read) && !(request instanceof NodeSpecificRequest)) {
             return copies.lookUp(read, router, caller);
@@ -66,20 +67,24 @@ final class DnsFallback implements Router {
                 PATIENCE,
                 timers,
                 failure -> outage.check().then(reach -> switch (reach) {
-                    case NONE -> failure == null ? afterGrace(read) : fromCopy(read);
+                    case NONE -> failure == null ? afterGrace(read, PendingReply::new) : fromCopy(read);
                     case OTHER_SERVER -> copies.lookUp(read, router, caller);
                     // The read itself will complete the reply, unless it has already failed.
                     case CURRENT_SERVER -> failure == null ? new PendingReply<>() : Reply.failed(failure);
                 }));
     }
 
-    /** Gives a running read more time if the copy is old or outdated, because the server may only be pausing. */
-    private <R> Reply<RpcResponse<R>> afterGrace(DnsRead<?, R> read) {
+    /** Waits for a server's response unless there is a recent copy, because the servers may only be pausing. */
+    private <R> Reply<RpcResponse<R>> afterGrace(DnsRead<?, R> read, Supplier<Reply<RpcResponse<R>>> response) {
+        Duration remaining = GRACE.minus(outage.age());
+        return remaining.isPositive() && !hasRecentCopy(read)
+                ? HedgedRead.of(response.get(), remaining, timers, _ -> fromCopy(read))
+                : fromCopy(read);
+    }
+
+    private boolean hasRecentCopy(DnsRead<?, ?> read) {
         IndexedCopy.Result result = copies.current(read);
-        boolean waits = result == null
-                ? copies.contains(read)
-                : result.age(clock.nanoTime()).compareTo(RECENT) > 0;
-        return waits ? HedgedRead.of(new PendingReply<>(), GRACE, timers, _ -> fromCopy(read)) : fromCopy(read);
+        return result != null && result.age(clock.nanoTime()).compareTo(RECENT) <= 0;
     }
 
     @SuppressWarnings("unchecked") // the method determines the response type

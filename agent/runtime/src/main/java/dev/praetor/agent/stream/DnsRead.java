@@ -2,6 +2,8 @@ package dev.praetor.agent.stream;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
+import dev.praetor.model.query.PreparedQueryExecuteRequestBuilder;
+import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
@@ -51,21 +53,28 @@ record DnsRead<Q, R>(Method<Q, R> method, Q request) {
                 : request;
     }
 
-    /** Sends the read again. Only a service lookup can be sent to the leader. */
+    /** Sends the read again. */
     Reply<Object> repeat(Router router, boolean onLeader) {
-        ServiceSpecificRequest service = serviceRequest();
-        if (service == null || !onLeader) {
-            return router.call(method, request, Caller.SELF).map(RpcResponse::value);
-        }
+        return router.call(method, onLeader ? forLeader() : request, Caller.SELF)
+                .map(RpcResponse::value);
+    }
+
+    /** The other requests are for lists, whose copies never become outdated. */
+    @SuppressWarnings("unchecked") // each case returns the type that it matched
+    private Q forLeader() {
         QueryOptions current =
                 QueryOptionsBuilder.from(options()).allowStale(false).build();
-        return router.call(
-                        HealthMethods.SERVICE_NODES,
-                        ServiceSpecificRequestBuilder.from(service)
-                                .options(current)
-                                .build(),
-                        Caller.SELF)
-                .map(RpcResponse::value);
+        Object changed = switch (request) {
+            case ServiceSpecificRequest read ->
+                ServiceSpecificRequestBuilder.from(read).options(current).build();
+            case PreparedQueryExecuteRequest read ->
+                PreparedQueryExecuteRequestBuilder.from(read).options(current).build();
+            case NodeSpecificRequest read ->
+                new NodeSpecificRequest(
+                        read.datacenter(), read.node(), read.peerName(), read.mergeCentralConfig(), current);
+            default -> request;
+        };
+        return (Q) changed;
     }
 
     /** Omits the token. */

@@ -151,13 +151,15 @@ final class IndexedCopy {
             clear(at);
         }
         currentThrough = Math.max(currentThrough, through);
-        doubted = false;
+        // LocalReads makes a service lookup show the agent's writes. Other lookups may come from a follower without
+        // them.
+        doubted &= !isService && !sent.onLeader();
         Object identity = read.identity();
         Result previous = results.get(identity);
         long bytes =
                 previous != null && hasSameInstances(previous.value(), value) ? previous.bytes() : HeapSize.of(value);
         results.put(identity, new Result(value, bytes, now));
-        return replaces;
+        return replaces || previous == null;
     }
 
     /** Takes the state of the service's view, which shares its instances with this copy. */
@@ -250,7 +252,13 @@ final class IndexedCopy {
         }
         return key.name() instanceof NodeSpecificRequest lookup
                 ? target.isNode(lookup.node())
-                : !service().isEmpty() && target.affects(service(), instances());
+                : target.affects(service(), instances());
+    }
+
+    /** Returns whether the content has a higher index, and then distrusts it until it is read again. */
+    boolean doubtIfNewerThan(long seen) {
+        doubted |= index > seen;
+        return index > seen;
     }
 
     void noteWrite(long number) {
@@ -289,9 +297,10 @@ final class IndexedCopy {
                 .toList();
     }
 
-    /** Describes a refresh that is sent now. */
+    /** Describes a refresh that is sent now. Only a service's index shows whether a follower's result is new enough. */
     Sent refresh(long writes, boolean onLeader) {
-        return new Sent(Math.max(required, currentThrough), writes, onLeader || doubted);
+        return new Sent(
+                Math.max(required, currentThrough), writes, onLeader || doubted || !(key.name() instanceof ViewKey));
     }
 
     long bytes() {

@@ -10,6 +10,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.Caller;
@@ -42,8 +43,8 @@ final class LocalReads implements Router {
 
     private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(10);
 
-    /** How long a read waits for a result with this agent's last write. A stale read must work without a leader. */
-    private static final Duration WRITE_PATIENCE = Duration.ofSeconds(1);
+    /** How long a read waits for a result that is as new as the agent knows. A stale read must work without a leader. */
+    private static final Duration LEADER_PATIENCE = Duration.ofSeconds(1);
 
     private final StreamedHealth streams;
     private final String datacenter;
@@ -149,10 +150,30 @@ final class LocalReads implements Router {
         }
         RpcResponse<IndexedCheckServiceNodes> response = view.read(request, forDns, now);
         if (response == null) {
-            return fromServer(request, caller, now);
+            HealthView.Live live = view.view().live();
+            long index = live == null ? 0 : live.state().index();
+            return fromServer(request, caller, now)
+                    .then(read ->
+                            read.value().meta().index() < index ? fromLeader(request, caller, read) : Reply.of(read));
         }
         servedReads.increment();
         return Reply.of(response);
+    }
+
+    /** RPCs may go to another server than the stream. If that one lags, it would undo what the view has shown. */
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> fromLeader(
+            ServiceSpecificRequest request, Caller caller, RpcResponse<IndexedCheckServiceNodes> lagging) {
+        QueryOptions current =
+                QueryOptionsBuilder.from(request.options()).allowStale(false).build();
+        return HedgedRead.of(send(request, current, caller), LEADER_PATIENCE, timers, _ -> Reply.of(lagging));
+    }
+
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> send(
+            ServiceSpecificRequest request, QueryOptions options, Caller caller) {
+        return streams.call(
+                HealthMethods.SERVICE_NODES,
+                ServiceSpecificRequestBuilder.from(request).options(options).build(),
+                caller);
     }
 
     private Reply<RpcResponse<IndexedCheckServiceNodes>> fromServer(
@@ -161,11 +182,9 @@ final class LocalReads implements Router {
         if (afterWrite == null) {
             return streams.call(HealthMethods.SERVICE_NODES, request, caller);
         }
-        ServiceSpecificRequest fresh =
-                ServiceSpecificRequestBuilder.from(request).options(afterWrite).build();
         return HedgedRead.of(
-                streams.call(HealthMethods.SERVICE_NODES, fresh, caller),
-                WRITE_PATIENCE,
+                send(request, afterWrite, caller),
+                LEADER_PATIENCE,
                 timers,
                 _ -> streams.call(HealthMethods.SERVICE_NODES, request, caller));
     }

@@ -11,6 +11,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
@@ -113,7 +114,7 @@ final class LocalView {
     /**
      * Returns the response, or {@code null} if the read must go to a server.
      *
-     * @param forDns whether the reader ignores the index, the order, the ACL flag and the encoding of the instances
+     * @param forDns whether the reader ignores the order, the ACL flag and the encoding of the instances
      */
     @Nullable
     RpcResponse<IndexedCheckServiceNodes> read(ServiceSpecificRequest request, boolean forDns, long now) {
@@ -145,7 +146,11 @@ final class LocalView {
             return null;
         }
         served.increment();
+        // A server's index also moves for instances that ACLs hide. With the view's lower index, the copy for an outage
+        // would take each lookup for a restore.
+        long index = state.index() == known.viewIndex() ? Math.max(state.index(), known.index()) : state.index();
         QueryMeta meta = QueryMetaBuilder.from(shared.value().meta())
+                .index(index)
                 .backend(0)
                 .lastContact(contact.age())
                 .knownLeader(contact.knownLeader())
@@ -221,7 +226,12 @@ final class LocalView {
                 .map(response -> compare(live, response.value(), mark, now))
                 .whenDone(outcome -> {
                     referencing.set(false);
-                    if (outcome instanceof Outcome.Success<Boolean>(Boolean trusted) && !trusted) {
+                    boolean wrong = switch (outcome) {
+                        case Outcome.Success<Boolean>(Boolean trusted) -> !trusted;
+                        case Outcome.Failure<Boolean>(Throwable cause) ->
+                            ErrorCode.of(cause) == ErrorCode.PERMISSION_DENIED;
+                    };
+                    if (wrong) {
                         view.close();
                     }
                 });

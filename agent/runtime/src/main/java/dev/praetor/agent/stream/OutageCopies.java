@@ -78,6 +78,7 @@ final class OutageCopies implements AutoCloseable {
                 inOutage,
                 token -> removeIf(copy -> copy.key().token().equals(token)));
         seen.onChange(this::scheduleRefresh);
+        seen.onService(this::doubtNewer);
         repeat(Duration.ofSeconds(Math.clamp(tokenTtl.toSeconds() / 3, 1, 60)), () -> {
             tokens.checkAll();
             // This retries the refreshes that failed.
@@ -176,8 +177,8 @@ final class OutageCopies implements AutoCloseable {
         IndexedCopy copy = known == null ? new IndexedCopy(key) : known;
         copy.noteLookup(read, now);
         boolean changed = copy.accept(read, value, sent, now);
-        if (known == null && sent.writes() != writes.get()) {
-            // A write overtook the first lookup, when there was no copy to compare it with.
+        if (sent.writes() != writes.get() && (known == null || (changed && read.serviceRequest() != null))) {
+            // A write overtook the lookup, so it was not compared with these instances.
             copy.noteWrite(writes.get());
         }
         store(copy);
@@ -210,6 +211,17 @@ final class OutageCopies implements AutoCloseable {
         if (copy != null) {
             copy.accept(state, bytes, agent.clock().nanoTime());
             store(copy);
+        }
+    }
+
+    /** A lower index means that a server lags or that a snapshot was restored. Only the leader can tell which. */
+    private synchronized void doubtNewer(ViewKey service, long index) {
+        for (String token : tokens.all()) {
+            IndexedCopy copy =
+                    copies.get(Subject.ofService(new ViewKey(service.service(), service.connect(), token), ""));
+            if (copy != null && copy.doubtIfNewerThan(index)) {
+                scheduleRefresh();
+            }
         }
     }
 
@@ -255,9 +267,9 @@ final class OutageCopies implements AutoCloseable {
             if (reads.isEmpty() || inOutage.getAsBoolean()) {
                 continue;
             }
-            if (Math.max(started, refreshing.size()) >= MAX_REFRESHES) {
+            if (Math.max(started, refreshing.size()) >= MAX_REFRESHES || !refreshing.add(copy.key())) {
                 scheduleRefresh();
-            } else if (refreshing.add(copy.key())) {
+            } else {
                 started++;
                 // Any server will do, unless its results turn out to be too old as well.
                 refresh(copy, reads, false)

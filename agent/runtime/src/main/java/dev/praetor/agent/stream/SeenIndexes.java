@@ -4,6 +4,7 @@ import dev.praetor.base.Lists;
 import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
+import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthPage;
@@ -19,9 +20,12 @@ import dev.praetor.model.catalog.IndexedServiceList;
 import dev.praetor.model.catalog.IndexedServiceNodes;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.config.ConfigEntryResponse;
 import dev.praetor.model.config.IndexedConfigEntries;
+import dev.praetor.model.config.IndexedGenericConfigEntries;
+import dev.praetor.model.follow.FollowRequest;
 import dev.praetor.model.follow.FollowResponse;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.IndexedKeyList;
@@ -31,15 +35,22 @@ import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.session.IndexedSessions;
+import dev.praetor.model.txn.TxnReadResponse;
+import dev.praetor.model.txn.TxnRequest;
+import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.model.txn.TxnResult;
 import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +59,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SeenIndexes {
 
-    private static final int MAX_NAMES = 16_384;
-    private static final int MAX_BYTES = 3 << 20;
+    private static final int MAX_NEEDED = 16_384;
+    private static final int MAX_NEEDED_BYTES = 3 << 20;
+    private static final int MAX_OTHERS = 4096;
+    private static final int MAX_OTHER_BYTES = 1 << 20;
     private static final int NAME_BYTES = 160;
 
     /**
@@ -76,13 +89,24 @@ final class SeenIndexes {
         Name {
             name = name.toLowerCase(Locale.ROOT);
         }
+
+        long bytes() {
+            return NAME_BYTES + 2L * name.length();
+        }
     }
 
     private final String datacenter;
     private final Clock clock;
-    private final BoundedCache<Name, Mark> names = new BoundedCache<>(MAX_NAMES, MAX_BYTES);
+
+    /** The names that copies depend on. They are kept apart, so that a list of all checks cannot evict them. */
+    private final BoundedCache<Name, Mark> needed = new BoundedCache<>(MAX_NEEDED, MAX_NEEDED_BYTES);
+
+    /** The names that a lookup in flight may turn out to depend on. */
+    private final BoundedCache<Name, Mark> others = new BoundedCache<>(MAX_OTHERS, MAX_OTHER_BYTES);
+
     private volatile Mark latest;
     private volatile Runnable listener = () -> {};
+    private volatile ObjLongConsumer<ViewKey> serviceListener = (_, _) -> {};
 
     SeenIndexes(String datacenter, Clock clock) {
         this.datacenter = datacenter;
@@ -90,9 +114,14 @@ final class SeenIndexes {
         latest = new Mark(0, 0, clock.nanoTime());
     }
 
-    /** Sets the listener for changes of a service's or node's index. It must not block or take a lock. */
+    /** Sets the listener for changes of an index that has been looked up here. It must not block or take a lock. */
     void onChange(Runnable changed) {
         listener = changed;
+    }
+
+    /** Sets the listener for the index of each health query and view, which a snapshot restore can lower. */
+    void onService(ObjLongConsumer<ViewKey> seen) {
+        serviceListener = seen;
     }
 
     Mark latest() {
@@ -107,9 +136,14 @@ final class SeenIndexes {
         return indexOf(new Name(Kind.NODE, node));
     }
 
-    private long indexOf(Name name) {
-        Mark mark = names.get(name);
-        return mark == null ? 0 : mark.index();
+    private synchronized long indexOf(Name name) {
+        Mark mark = needed.get(name);
+        if (mark == null) {
+            mark = Objects.requireNonNullElse(others.get(name), new Mark(0, 0, clock.nanoTime()));
+            others.remove(name);
+            needed.put(name, mark, name.bytes());
+        }
+        return mark.index();
     }
 
     /** Returns whether a request is about this datacenter's own data. Other indexes are not comparable. */
@@ -123,55 +157,100 @@ final class SeenIndexes {
                 };
     }
 
-    /** Returns a router that notes each read's response before its caller gets it. */
+    /** Returns a router that notes the response to each read and transaction before its caller gets it. */
     Router observing(Router router) {
         return new Router() {
             @Override
             public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
                 Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-                if (method.routing().optionsOf(request) == null || !isLocal(method, request)) {
+                boolean returnsState = method.routing().optionsOf(request) != null || request instanceof TxnRequest;
+                if (!returnsState || !isLocal(method, request)) {
                     return reply;
                 }
                 return reply.map(response -> {
-                    noteResponse(request, response.value());
+                    if (response.value() instanceof IndexedCheckServiceNodes found
+                            && request instanceof ServiceSpecificRequest read
+                            && method.name().equals(HealthMethods.SERVICE_NODES.name())
+                            && !read.ingress()
+                            && read.options().at() == null) {
+                        note(ViewKey.of(read), found.meta().index(), Lists.orEmpty(found.nodes()));
+                    } else {
+                        noteResponse(request, response.value());
+                    }
                     return response;
                 });
             }
         };
     }
 
-    /** Notes the instances of a service at an index. */
-    synchronized void note(ViewKey key, long index, List<CheckServiceNode> instances) {
-        raise(index);
-        raise(key.connect() ? Kind.MESH_SERVICE : Kind.SERVICE, key.service(), index);
-        instances.forEach(this::noteInstance);
+    /** Notes the current instances of a service. */
+    void note(ViewKey key, long index, List<CheckServiceNode> instances) {
+        synchronized (this) {
+            raise(key, index);
+            noteInstances(instances);
+        }
+        serviceListener.accept(key, index);
     }
 
+    /** A prepared query and a transaction have no index, so only their rows count. */
     private synchronized void noteResponse(Object request, Object response) {
         raise(raftIndex(response));
         switch (response) {
-            case IndexedCheckServiceNodes found
-            when request instanceof ServiceSpecificRequest read && !read.ingress() ->
-                note(ViewKey.of(read), found.meta().index(), Lists.orEmpty(found.nodes()));
             case IndexedServiceNodes found
             when request instanceof ServiceSpecificRequest read ->
-                note(ViewKey.of(read), found.meta().index(), List.of());
+                raise(ViewKey.of(read), found.meta().index());
+            case FollowResponse found
+            when request instanceof FollowRequest read -> {
+                ServiceSpecificRequest service = read.target().service();
+                if (service != null && service.peerName().isEmpty() && !service.ingress()) {
+                    raise(ViewKey.of(service), found.meta().index());
+                }
+                noteInstances(found.nodes());
+            }
             case PreparedQueryExecuteResponse found
-            when found.datacenter().equals(datacenter) ->
-                Lists.orEmpty(found.nodes()).forEach(this::noteInstance);
+            when found.datacenter().equals(datacenter) -> noteInstances(found.nodes());
+            case IndexedCheckServiceNodes found -> noteInstances(found.nodes());
+            case HealthPage found -> noteInstances(found.nodes());
+            case IndexedNodesWithGateways found -> noteInstances(found.nodes());
             case IndexedHealthChecks found ->
                 Lists.orEmpty(found.healthChecks()).forEach(this::noteCheck);
             case IndexedNodes found -> Lists.orEmpty(found.nodes()).forEach(this::noteNode);
-            case IndexedNodeServices found -> {
-                NodeServices content = found.nodeServices();
-                if (content != null) {
-                    noteNode(content.node());
-                    Objects.requireNonNullElse(content.services(), Map.<String, NodeService>of())
-                            .values()
-                            .forEach(this::noteService);
-                }
+            case IndexedNodeServices found
+            when request instanceof NodeSpecificRequest read -> {
+                NodeServices content = Objects.requireNonNullElse(found.nodeServices(), new NodeServices(null, null));
+                Map<String, NodeService> services = Objects.requireNonNullElse(content.services(), Map.of());
+                noteNodeRead(read, found.meta().index(), content.node(), services.values());
             }
+            case IndexedNodeServiceList found
+            when request instanceof NodeSpecificRequest read -> {
+                NodeServiceList content = found.nodeServices();
+                noteNodeRead(read, found.meta().index(), content.node(), Lists.orEmpty(content.services()));
+            }
+            case TxnResponse found -> noteResults(found);
+            case TxnReadResponse found -> noteResults(found.response());
             default -> {}
+        }
+    }
+
+    private void noteNodeRead(
+            NodeSpecificRequest read, long index, @Nullable Node node, Collection<NodeService> services) {
+        if (node == null) {
+            raise(Kind.NODE, read.node(), index);
+        }
+        noteNode(node);
+        services.forEach(this::noteService);
+    }
+
+    private void noteResults(TxnResponse response) {
+        for (TxnResult result : Lists.orEmpty(response.results())) {
+            if (result.kv() != null) {
+                raise(result.kv().raftIndex().modifyIndex());
+            }
+            noteNode(result.node());
+            noteService(result.service());
+            if (result.check() != null) {
+                noteCheck(result.check());
+            }
         }
     }
 
@@ -192,14 +271,18 @@ final class SeenIndexes {
             case ConfigEntryResponse found -> found.meta().index();
             case IndexedConfigEntries found -> found.meta().index();
             case FollowResponse found -> found.meta().index();
+            case IndexedGenericConfigEntries found -> found.meta().index();
+            case OwnedInstances found -> found.meta().index();
             default -> 0;
         };
     }
 
-    private void noteInstance(CheckServiceNode instance) {
-        noteNode(instance.node());
-        noteService(instance.service());
-        Lists.orEmpty(instance.checks()).forEach(this::noteCheck);
+    private void noteInstances(@Nullable List<CheckServiceNode> instances) {
+        for (CheckServiceNode instance : Lists.orEmpty(instances)) {
+            noteNode(instance.node());
+            noteService(instance.service());
+            Lists.orEmpty(instance.checks()).forEach(this::noteCheck);
+        }
     }
 
     private void noteNode(@Nullable Node node) {
@@ -232,13 +315,22 @@ final class SeenIndexes {
         }
     }
 
+    private void raise(ViewKey key, long index) {
+        raise(index);
+        raise(key.connect() ? Kind.MESH_SERVICE : Kind.SERVICE, key.service(), index);
+    }
+
     private void raise(Kind kind, String text, long index) {
         Name name = new Name(kind, text);
-        Mark known = names.get(name);
+        Mark ofCopy = needed.get(name);
+        Mark known = ofCopy == null ? others.get(name) : ofCopy;
         long now = clock.nanoTime();
-        if (!text.isEmpty() && (known == null || known.yieldsTo(index, now))) {
-            raise(index);
-            names.put(name, new Mark(index, 0, now), NAME_BYTES + 2L * text.length());
+        if (text.isEmpty() || (known != null && !known.yieldsTo(index, now))) {
+            return;
+        }
+        raise(index);
+        (ofCopy == null ? others : needed).put(name, new Mark(index, 0, now), name.bytes());
+        if (ofCopy != null) {
             listener.run();
         }
     }

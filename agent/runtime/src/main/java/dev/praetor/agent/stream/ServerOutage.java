@@ -5,6 +5,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.protocol.Caller;
@@ -61,6 +62,7 @@ final class ServerOutage implements AutoCloseable {
     private final ServerClient.Destination current;
     private final ServerFailover servers;
     private final ServerProbe probe;
+    private final Clock clock;
     private final Timers timers;
     private final RandomGenerator random;
 
@@ -70,6 +72,7 @@ final class ServerOutage implements AutoCloseable {
     @GuardedBy("this")
     private Timers.@Nullable Timeout retry;
 
+    private volatile long beganAt;
     private volatile boolean ongoing;
     private volatile boolean closed;
 
@@ -77,17 +80,24 @@ final class ServerOutage implements AutoCloseable {
             ServerClient.Destination current,
             ServerFailover servers,
             ServerProbe probe,
+            Clock clock,
             Timers timers,
             RandomGenerator random) {
         this.current = current;
         this.servers = servers;
         this.probe = probe;
+        this.clock = clock;
         this.timers = timers;
         this.random = random;
     }
 
     boolean isOngoing() {
         return ongoing;
+    }
+
+    /** Returns the time since the current or last outage began. */
+    Duration age() {
+        return Duration.ofNanos(clock.nanoTime() - beganAt);
     }
 
     /** Returns a router that ends an outage when an RPC succeeds. */
@@ -191,6 +201,7 @@ final class ServerOutage implements AutoCloseable {
                 }
                 running = null;
                 if (reach == Reach.NONE && !ongoing) {
+                    beganAt = clock.nanoTime();
                     ongoing = true;
                     scheduleRetry();
                     LOG.atWarn().log("no server responds; DNS uses its last known results");

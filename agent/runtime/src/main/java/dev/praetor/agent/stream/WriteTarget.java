@@ -133,9 +133,9 @@ record WriteTarget(int node, int serviceId, int checkId, int service, int destin
         return node == hash(name) && serviceId == NONE;
     }
 
-    /** Returns whether the write may have changed a service that has these instances. */
+    /** Returns whether the write may have changed a service that has these instances. The name may be empty. */
     boolean affects(String name, List<CheckServiceNode> instances) {
-        if (node == NONE || service == hash(name) || destination == hash(name)) {
+        if (node == NONE || (!name.isEmpty() && (service == hash(name) || destination == hash(name)))) {
             return true;
         }
         for (CheckServiceNode instance : instances) {

@@ -49,10 +49,10 @@
  * because a response does not contain the protect threshold.
  *
  * <p>A copy is <em>outdated</em> once the agent has seen a higher index for its service or one of its nodes, or has made a
- * catalog write that affects it. It is then not served, and is read again in the background. If that result is too old as
- * well, the leader decides, because a restore lowers indexes. The rule for views would be too strict here: any unrelated
- * change just before an outage would disable all of DNS. The price is that a copy misses a removal that the agent saw only
- * as a row missing from a list.
+ * catalog write that affects it, or has seen a lower index for its service, which may be a restore. It is then not served,
+ * and is read again in the background, from the leader unless a follower's index shows that its result is new enough. The
+ * rule for views would be too strict here: any unrelated change just before an outage would disable all of DNS. The price
+ * is that a copy misses a removal that the agent saw only as a row missing from a list.
  *
  * <p>{@code DnsFallback} uses a copy only while {@code ServerOutage} finds that no server responds, so a reachable server
  * always decides what a token may see. A timeout on the read itself would break that, because a read is also slow if one

@@ -2,6 +2,7 @@ package dev.praetor.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.MetricNames;
@@ -14,16 +15,25 @@ import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.HealthPage;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.IndexedHealthChecks;
+import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.follow.FollowRequest;
+import dev.praetor.model.follow.FollowRequestBuilder;
+import dev.praetor.model.follow.FollowResponseBuilder;
+import dev.praetor.model.follow.FollowTarget;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
+import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.request.ChecksInStateRequest;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.PageInfo;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.QueryOptions;
@@ -34,15 +44,20 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.txn.TxnReadResponse;
+import dev.praetor.model.txn.TxnResponse;
+import dev.praetor.model.txn.TxnResult;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.members.ServerFailover;
@@ -59,6 +74,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** DNS reads through an outage of two scripted servers. Everything runs on the test's thread. */
@@ -96,6 +112,12 @@ final class DnsFallbackTest {
     private Router http;
     private long index = 1;
 
+    /** The address that stale reads return, if the follower lags. */
+    private @Nullable String addressOnFollower;
+
+    /** Responses that replace the usual ones. */
+    private final Map<Method<?, ?>, Object> responses = new HashMap<>();
+
     @BeforeEach
     void start() {
         ServerFailover all = new ServerFailover() {
@@ -121,7 +143,7 @@ final class DnsFallbackTest {
                 clock,
                 timers,
                 new Random(1));
-        outage = new ServerOutage(() -> current, all, probe, timers, agent.random());
+        outage = new ServerOutage(() -> current, all, probe, clock, timers, agent.random());
         SeenIndexes seen = new SeenIndexes("dc1", clock);
         Router servers = outage.observing(seen.observing(this::callServer));
         copies = new OutageCopies(agent, servers, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
@@ -140,17 +162,21 @@ final class DnsFallbackTest {
             return readToken();
         }
         PendingReply<RpcResponse<R>> reply = new PendingReply<>();
-        Object found = request instanceof ServiceSpecificRequest
-                ? new IndexedCheckServiceNodes(
-                        instances(), QueryMetaBuilder.from(META).index(index).build())
-                : request instanceof ChecksInStateRequest
-                        ? new IndexedHealthChecks(
-                                List.of(new HealthCheckBuilder()
-                                        .node("n1")
-                                        .raftIndex(new RaftIndex(1, index))
-                                        .build()),
-                                META)
-                        : method.replyCodec().zero();
+        boolean lags = addressOnFollower != null && method.routing().acceptsStale(request);
+        List<CheckServiceNode> instances = instancesAt(lags ? addressOnFollower : address);
+        Object usual = switch (request) {
+            case ServiceSpecificRequest _ -> new IndexedCheckServiceNodes(instances, meta());
+            case PreparedQueryExecuteRequest _ ->
+                new PreparedQueryExecuteResponseBuilder()
+                        .service("web")
+                        .datacenter("dc1")
+                        .nodes(instances)
+                        .meta(META)
+                        .build();
+            case ChecksInStateRequest _ -> new IndexedHealthChecks(List.of(changedCheck()), META);
+            default -> method.replyCodec().zero();
+        };
+        Object found = responses.getOrDefault(method, usual);
         if (health.get(current) == Health.UP) {
             timers.schedule(readTime, () -> {
                 if (authorizer == null) {
@@ -163,7 +189,18 @@ final class DnsFallbackTest {
         return reply;
     }
 
-    private List<CheckServiceNode> instances() {
+    private QueryMeta meta() {
+        return QueryMetaBuilder.from(META).index(index).build();
+    }
+
+    private HealthCheck changedCheck() {
+        return new HealthCheckBuilder()
+                .node("n1")
+                .raftIndex(new RaftIndex(1, index))
+                .build();
+    }
+
+    private static List<CheckServiceNode> instancesAt(String address) {
         return List.of(new CheckServiceNode(
                 new NodeBuilder().node("N1").address(address).build(), null, null));
     }
@@ -207,7 +244,7 @@ final class DnsFallbackTest {
     private String resolveNode(String name) {
         NodeSpecificRequest request = new NodeSpecificRequest("", name, "", false, options);
         return within(
-                1500,
+                3500,
                 CatalogMethods.NODE_SERVICES,
                 request,
                 found -> found.nodeServices().node().address());
@@ -215,11 +252,12 @@ final class DnsFallbackTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"KILLED", "FROZEN"})
-    void onlyTheFirstReadOfAnOutageWaits(String state) {
+    void onlyTheFirstReadsOfAnOutageWait(String state) {
         resolve("web", 0);
         setAll(Health.valueOf(state));
         assertThat(resolve("web", state.equals("KILLED") ? 300 : 1200)).isEqualTo("10.0.0.1");
         assertThat(resolve("web", 0)).isEqualTo("10.0.0.1");
+        assertThat(resolve("db", 2000)).contains("not resolved in the past hour");
         assertThat(resolve("db", 0)).contains("not resolved in the past hour");
         timers.advance(Duration.ofHours(3));
         assertThat(resolve("web", 0)).isEqualTo("10.0.0.1");
@@ -245,6 +283,39 @@ final class DnsFallbackTest {
                         HealthMethods.CHECKS_IN_STATE,
                         HealthMethods.CHECKS_IN_STATE.requestCodec().zero(),
                         Caller.SELF);
+            case "long list" -> {
+                List<HealthCheck> checks = new ArrayList<>(List.of(changedCheck()));
+                for (int node = 0; node < 20_000; node++) {
+                    checks.add(new HealthCheckBuilder().node("other" + node).build());
+                }
+                yield forward(HealthMethods.CHECKS_IN_STATE, new IndexedHealthChecks(checks, META));
+            }
+            case "transaction" -> forward(TxnMethods.APPLY, changedCheckResult());
+            case "read-only transaction" -> forward(TxnMethods.READ, new TxnReadResponse(changedCheckResult(), META));
+            case "page" -> {
+                List<CheckServiceNode> rows = List.of(new CheckServiceNode(null, null, List.of(changedCheck())));
+                yield forward(HealthMethods.ALL, new HealthPage(rows, new PageInfo(1, Bytes.EMPTY), META));
+            }
+            case "event stream" -> {
+                responses.put(
+                        HistoryMethods.FOLLOW,
+                        new FollowResponseBuilder().meta(meta()).build());
+                FollowRequest request = new FollowRequestBuilder()
+                        .target(FollowTarget.of(web.build()))
+                        .build();
+                yield http.call(HistoryMethods.FOLLOW, request, Caller.SELF);
+            }
+            case "missing node" -> {
+                responses.put(CatalogMethods.NODE_SERVICES, new IndexedNodeServices(null, meta()));
+                yield http.call(
+                        CatalogMethods.NODE_SERVICES,
+                        new NodeSpecificRequest("", "n1", "", false, options),
+                        Caller.SELF);
+            }
+            case "restore" -> {
+                index = 3;
+                yield http.call(HealthMethods.SERVICE_NODES, web.build(), Caller.SELF);
+            }
             default ->
                 http.call(
                         CatalogMethods.DEREGISTER,
@@ -255,9 +326,34 @@ final class DnsFallbackTest {
         timers.advance(Duration.ZERO);
     }
 
+    private <Q, R> Reply<?> forward(Method<Q, R> method, R response) {
+        responses.put(method, response);
+        return http.call(method, method.requestCodec().zero(), Caller.SELF);
+    }
+
+    private TxnResponse changedCheckResult() {
+        return new TxnResponse(List.of(new TxnResult(null, null, null, changedCheck())), null);
+    }
+
+    static List<String> sources() {
+        return List.of(
+                "tag",
+                "token",
+                "check",
+                "long list",
+                "transaction",
+                "read-only transaction",
+                "page",
+                "event stream",
+                "missing node",
+                "restore",
+                "write");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"tag", "token", "check", "write"})
+    @MethodSource("sources")
     void anOutdatedCopyIsNotServed(String source) {
+        index = 9;
         resolve("web", 0);
         learnOfChange(source);
         setAll(Health.KILLED);
@@ -267,8 +363,9 @@ final class DnsFallbackTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tag", "token", "check", "write"})
+    @MethodSource("sources")
     void anOutdatedCopyIsRefreshedWithoutALookup(String source) {
+        index = 9;
         resolve("web", 0);
         learnOfChange(source);
         timers.advance(Duration.ofMillis(500));
@@ -277,12 +374,88 @@ final class DnsFallbackTest {
         assertThat(resolve("web", 300)).isEqualTo("10.0.0.2");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"check", "write"})
+    void aLaggingFollowerDoesNotConfirmAPreparedQuery(String source) {
+        resolveQuery(500);
+        addressOnFollower = address;
+        learnOfChange(source);
+        if (source.equals("write")) {
+            assertThat(resolveQuery(0)).isEqualTo("10.0.0.1");
+        }
+        timers.advance(Duration.ofMillis(500));
+        setAll(Health.KILLED);
+
+        assertThat(resolveQuery(300)).isEqualTo("10.0.0.2");
+    }
+
+    private String resolveQuery(long millis) {
+        PreparedQueryExecuteRequest request = new PreparedQueryExecuteRequest(
+                "", "web", 0, false, QuerySourceCodec.ZERO, QuerySourceCodec.ZERO, options);
+        return within(
+                millis,
+                QueryMethods.EXECUTE,
+                request,
+                found -> found.nodes().getFirst().node().address());
+    }
+
+    @Test
+    void aWriteOutdatesTheResultOfALookupThatItOvertook() {
+        responses.put(HealthMethods.SERVICE_NODES, new IndexedCheckServiceNodes(List.of(), meta()));
+        ServiceSpecificRequest tagged = new ServiceSpecificRequestBuilder()
+                .serviceName("web")
+                .tagFilter(true)
+                .serviceTag("none")
+                .options(options)
+                .build();
+        within(0, HealthMethods.SERVICE_NODES, tagged, _ -> "");
+        responses.clear();
+        readTime = Duration.ofMillis(100);
+        assertThat(resolve("web", 0)).isEqualTo("waiting");
+        readTime = Duration.ZERO;
+        learnOfChange("write");
+        timers.advance(Duration.ofMillis(100));
+        setAll(Health.KILLED);
+
+        assertThat(resolve("web", 2300)).contains("has changed since");
+    }
+
+    @Test
+    void aWriteOutdatesTheGatewaysOfAService() {
+        ServiceSpecificRequest ingress = new ServiceSpecificRequestBuilder()
+                .serviceName("web")
+                .ingress(true)
+                .options(options)
+                .build();
+        within(0, HealthMethods.SERVICE_NODES, ingress, _ -> "");
+        learnOfChange("write");
+        setAll(Health.KILLED);
+
+        assertThat(within(2300, HealthMethods.SERVICE_NODES, ingress, _ -> "resolved"))
+                .contains("has changed since");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"old", "unknown"})
+    void laterLookupsAlsoWaitForAServerThatOnlyPauses(String service) {
+        resolve("old", 60_000);
+        resolve("web", 0);
+        setAll(Health.FROZEN);
+        assertThat(resolve("web", 1200)).isEqualTo("10.0.0.1");
+        assertThat(outage.isOngoing()).isTrue();
+        setAll(Health.UP);
+        address = "10.0.0.2";
+        readTime = Duration.ofSeconds(1);
+
+        assertThat(resolve(service, 1000)).isEqualTo("10.0.0.2");
+    }
+
     @Test
     void aViewUpdatesTheCopy() {
         resolve("web", 0);
         address = "10.0.0.2";
-        KnownInstances state =
-                new KnownInstances(2, new InstanceSet(instances(), 0), HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0));
+        KnownInstances state = new KnownInstances(
+                2, new InstanceSet(instancesAt(address), 0), HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0));
         copies.streamed(new ViewKey("Web", false, TOKEN), state, 100);
         setAll(Health.KILLED);
 

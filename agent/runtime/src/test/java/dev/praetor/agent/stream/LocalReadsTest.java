@@ -133,6 +133,9 @@ final class LocalReadsTest {
 
     private volatile boolean frozen;
 
+    /** If set, the response of the lagging follower that gets the stale health queries. */
+    private volatile @Nullable IndexedCheckServiceNodes onFollower;
+
     /** Whether the server responds to a denied read with an empty result, as older Consul servers do. */
     private volatile boolean hidesDenials;
 
@@ -168,9 +171,13 @@ final class LocalReadsTest {
         ServerAddress address = new ServerAddress("dc1", "s1", port.bind(new InetSocketAddress("127.0.0.1", 0)), false);
         Router recording = new Router() {
             @Override
+            @SuppressWarnings("unchecked")
             public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
                 if (request instanceof ServiceSpecificRequest read) {
                     sentReads.add(read.options());
+                    if (onFollower != null && read.options().allowStale()) {
+                        return Reply.of(new RpcResponse<>((R) onFollower, Encodings.NONE));
+                    }
                 }
                 // Over the network, only a write that asks for its index gets it.
                 boolean wantsIndex = request instanceof AddressedWrite write
@@ -518,6 +525,48 @@ final class LocalReadsTest {
         assertThat(describe(local, web, true)).contains("critical");
         warm(local, query("db", ROOT).build());
         assertThat(describe(local, web, true)).contains("critical");
+    }
+
+    @Test
+    void aChangeThatATransactionReturnedIsVisibleAlthoughTheStreamLags() {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        warm(local, web);
+        lagging = true;
+        register(server, "a", "web", "critical");
+
+        write(local, TxnMethods.READ, "'Ops': [{'Check': {'Verb': 'get', 'Check': {'Node': 'a', 'CheckID': 'web'}}}]");
+
+        assertThat(describe(local, web, true)).contains("critical");
+    }
+
+    @Test
+    void aLaggingFollowerDoesNotUndoWhatTheViewHasShown() {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        IndexedCheckServiceNodes before = call(server, HealthMethods.SERVICE_NODES, web);
+        register(server, "a", "web", "critical");
+        warm(local, web);
+        onFollower = before;
+        frozen = true;
+        timers.advance(Duration.ofSeconds(3));
+
+        assertThat(describe(local, web, true)).contains("critical");
+    }
+
+    /** With a lower index, the lookup would look like a restore, and the copy for an outage would not be served. */
+    @Test
+    void dnsGetsTheServersIndexAfterAChangeThatAclsHide() {
+        ServiceSpecificRequest web = query(
+                        "web", token(setPolicy("", "narrow", READ_ONE_NODE)).secretId())
+                .build();
+        warm(local::callForDns, web);
+        register(server, "c", "web", "passing");
+        long index = call(local, HealthMethods.SERVICE_NODES, web).meta().index();
+        warm(local::callForDns, web);
+
+        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web)
+                        .meta()
+                        .index())
+                .isEqualTo(index);
     }
 
     @Test
