@@ -51,17 +51,19 @@ public final class HeapGuard implements AutoCloseable {
             rule.collected(used());
         }
         HeapWatch watch = new HeapWatch(millis());
+        Duration cpu = cpuTime();
         while (true) {
             try {
                 Thread.sleep(PERIOD);
             } catch (InterruptedException closed) {
                 return;
             }
-            long now = millis();
-            boolean due = rule.isDue(used()) || (!node.server() && rule.isDueEarly(used(), now));
+            Duration previous = cpu;
+            cpu = node.server() ? cpu : cpuTime();
+            double load = (double) cpu.minus(previous).toNanos() / PERIOD.toNanos();
+            boolean due = node.server() ? rule.isDue(used()) : rule.isDueOnClient(used(), HeapShare.heap(), load);
             if (due && (mayPause || collectsConcurrently())) {
                 System.gc();
-                rule.paused(now, millis());
                 rule.collected(used());
             }
             evaluate(watch, halt);
@@ -94,6 +96,10 @@ public final class HeapGuard implements AutoCloseable {
                 halt.accept("the heap is full, with " + (liveBytes >> 20) + " of " + (limit >> 20) + " MiB in use; "
                         + RAISE_LIMIT);
         }
+    }
+
+    private static Duration cpuTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     private static long millis() {

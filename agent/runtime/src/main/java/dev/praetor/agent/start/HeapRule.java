@@ -5,23 +5,22 @@ package dev.praetor.agent.start;
  * size by half, plus a fixed allowance. The live size is the lowest usage since the last collection, because G1 frees
  * memory in several steps after it has marked the heap.
  *
- * <p>That allowance is more than a typical client agent's live data, and every machine runs one. So a client agent also
- * collects early, with a smaller allowance, but only while its pauses stay too rare to show in the 99.9th percentile of
- * latency. Not thread-safe.
+ * <p>A client agent's collection stops its requests for 100 ms or more, so it has its own rule. It collects only while it is
+ * idle or short of memory. It then uses a smaller allowance, because the usual one is more than its live data, and every
+ * machine runs a client agent. Not thread-safe.
  */
 final class HeapRule {
 
     /** The garbage always tolerated, in bytes. Below this, a collection is not worth its cost. */
     static final long ALLOWANCE = 64L << 20;
 
-    /** The garbage that an early collection tolerates, in bytes. It includes the young generation. */
-    static final long EARLY_ALLOWANCE = 16L << 20;
+    /** The garbage that an idle client agent tolerates, in bytes. It includes the young generation. */
+    static final long IDLE_ALLOWANCE = 16L << 20;
 
-    /** After a pause, no early collection starts for this many times its length. */
-    static final int PAUSE_SPACING = 2000;
+    /** An agent is idle while it uses less than this share of a core, which is about 20 requests a second. */
+    static final double IDLE_LOAD = 0.02;
 
     private long live;
-    private long nextEarlyMillis = Long.MIN_VALUE;
 
     /** Records the heap usage and returns whether a collection is due. */
     boolean isDue(long used) {
@@ -29,14 +28,15 @@ final class HeapRule {
         return used > live + live / 2 + ALLOWANCE;
     }
 
-    /** Returns whether an early collection is due at a monotonic time. Call {@link #isDue} first. */
-    boolean isDueEarly(long used, long nowMillis) {
-        return used > live + live / 2 + EARLY_ALLOWANCE && nowMillis >= nextEarlyMillis;
-    }
-
-    /** Records the monotonic times at which a collection started and ended. */
-    void paused(long startMillis, long endMillis) {
-        nextEarlyMillis = endMillis + PAUSE_SPACING * (endMillis - startMillis);
+    /**
+     * Like {@link #isDue}, for a client agent.
+     *
+     * @param limit the maximum heap size
+     * @param load the share of a core that the process has used since the last call
+     */
+    boolean isDueOnClient(long used, long limit, double load) {
+        boolean due = isDue(used);
+        return load < IDLE_LOAD ? used > live + live / 2 + IDLE_ALLOWANCE : due && used > limit / 2;
     }
 
     /** Records the heap usage after a collection. */

@@ -31,24 +31,25 @@ class HeapRuleTest {
     }
 
     @Test
-    void isDueEarlyWithLessGarbage() {
+    void anIdleClientAgentToleratesLessGarbage() {
         HeapRule rule = new HeapRule();
         rule.collected(20 * MEGABYTE);
 
-        assertThat(rule.isDueEarly(30 * MEGABYTE + HeapRule.EARLY_ALLOWANCE, -5))
+        assertThat(rule.isDueOnClient(30 * MEGABYTE + HeapRule.IDLE_ALLOWANCE, 1000 * MEGABYTE, 0.01))
                 .isFalse();
-        assertThat(rule.isDueEarly(31 * MEGABYTE + HeapRule.EARLY_ALLOWANCE, -5))
+        assertThat(rule.isDueOnClient(31 * MEGABYTE + HeapRule.IDLE_ALLOWANCE, 1000 * MEGABYTE, 0.01))
                 .isTrue();
     }
 
     @Test
-    void spacesOnlyEarlyCollectionsByTheLastPause() {
+    void aBusyClientAgentCollectsOnlyWhenItIsShortOfMemory() {
         HeapRule rule = new HeapRule();
-        rule.paused(1000, 1050);
+        rule.collected(20 * MEGABYTE);
 
-        assertThat(rule.isDueEarly(HeapRule.ALLOWANCE, 101_049)).isFalse();
-        assertThat(rule.isDueEarly(HeapRule.ALLOWANCE, 101_050)).isTrue();
-        assertThat(rule.isDue(HeapRule.ALLOWANCE + 1)).isTrue();
+        assertThat(rule.isDueOnClient(500 * MEGABYTE, 1000 * MEGABYTE, 0.1)).isFalse();
+        assertThat(rule.isDueOnClient(501 * MEGABYTE, 1000 * MEGABYTE, 0.1)).isTrue();
+        rule.collected(501 * MEGABYTE);
+        assertThat(rule.isDueOnClient(510 * MEGABYTE, 1000 * MEGABYTE, 0.1)).isFalse();
     }
 
     @Test
