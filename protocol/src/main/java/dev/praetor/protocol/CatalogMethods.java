@@ -93,7 +93,7 @@ public final class CatalogMethods {
             PermissionRules.none(),
             RateClass.READ,
             MethodMetrics.NONE.withClientCounter("catalog_datacenters").withCacheType("catalog-datacenters"),
-            Routing.open(request -> ""),
+            Routing.<DatacentersRequest>open(request -> "").harmlessToRepeat(),
             DatacentersRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
 

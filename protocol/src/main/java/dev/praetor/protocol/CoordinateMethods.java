@@ -30,7 +30,7 @@ public final class CoordinateMethods {
             Feature.BASELINE,
             PermissionRules.of(check(Resource.NODE, WRITE)),
             RateClass.WRITE,
-            Routing.write(),
+            Routing.<CoordinateUpdateRequest>write().harmlessToRepeat(),
             CoordinateUpdateRequestCodec.INSTANCE,
             new NothingCodec());
 
@@ -40,7 +40,7 @@ public final class CoordinateMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.READ,
-            Routing.open(request -> ""),
+            Routing.<Nothing>open(request -> "").harmlessToRepeat(),
             new NothingCodec(),
             Codecs.list(DatacenterMapCodec.INSTANCE));
 

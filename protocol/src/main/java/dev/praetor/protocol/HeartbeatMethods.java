@@ -62,7 +62,7 @@ public final class HeartbeatMethods {
             Feature.HEARTBEATS,
             PermissionRules.of(PermissionRule.filter(Resource.NODE)),
             RateClass.READ,
-            Routing.local(),
+            Routing.<MemberPageRequest>local().harmlessToRepeat(),
             MemberPageRequestCodec.INSTANCE,
             MemberPageCodec.INSTANCE);
 
@@ -78,7 +78,8 @@ public final class HeartbeatMethods {
                     ForceLeaveRequest::datacenter,
                     null,
                     request -> request.writeRequest().token(),
-                    null));
+                    null,
+                    false));
 
     private HeartbeatMethods() {}
 

@@ -117,7 +117,7 @@ public final class OperatorMethods {
             Feature.BASELINE,
             PermissionRules.of(require(OPERATOR, READ)),
             RateClass.EXEMPT,
-            Routing.local(),
+            Routing.<OperatorUsageRequest>local().harmlessToRepeat(),
             OperatorUsageRequestCodec.INSTANCE,
             UsageCodec.INSTANCE);
 

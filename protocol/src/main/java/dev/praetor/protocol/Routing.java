@@ -16,20 +16,23 @@ import org.jspecify.annotations.Nullable;
  * @param options extracts a read's query options; {@code null} for methods without consistency modes
  * @param token extracts the token, which is carried only in the request; {@code null} for methods that need none
  * @param primary selects requests that always go to the primary datacenter; {@code null} if there are none
+ * @param repeatable whether a request may be sent again although a server may have received it, because it does no
+ *     harm if it runs twice or late. Every read is repeatable
  */
 public record Routing<Q>(
         Kind kind,
         Function<? super Q, String> datacenter,
         @Nullable Function<? super Q, QueryOptions> options,
         @Nullable Function<? super Q, String> token,
-        @Nullable PrimaryForwarding<Q> primary) {
+        @Nullable PrimaryForwarding<Q> primary,
+        boolean repeatable) {
 
     private Routing(
             Kind kind,
             Function<? super Q, String> datacenter,
             @Nullable Function<? super Q, QueryOptions> options,
             @Nullable Function<? super Q, String> token) {
-        this(kind, datacenter, options, token, null);
+        this(kind, datacenter, options, token, null, options != null);
     }
 
     /** Which server may handle a request. */
@@ -112,7 +115,12 @@ public record Routing<Q>(
 
     /** Returns a copy that extracts the token differently. */
     Routing<Q> withToken(Function<? super Q, String> otherToken) {
-        return new Routing<>(kind, datacenter, options, otherToken, primary);
+        return new Routing<>(kind, datacenter, options, otherToken, primary, repeatable);
+    }
+
+    /** Returns a copy whose requests are {@link #repeatable}. */
+    public Routing<Q> harmlessToRepeat() {
+        return new Routing<>(kind, datacenter, options, token, primary, true);
     }
 
     /**
@@ -123,7 +131,12 @@ public record Routing<Q>(
     public Routing<Q> inPrimary(
             PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> withDatacenter) {
         return new Routing<>(
-                kind, datacenter, options, token, new PrimaryForwarding<>(condition, withDatacenter, false));
+                kind,
+                datacenter,
+                options,
+                token,
+                new PrimaryForwarding<>(condition, withDatacenter, false),
+                repeatable);
     }
 
     /**
@@ -133,7 +146,7 @@ public record Routing<Q>(
     public Routing<Q> onlyInPrimary(
             PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> withDatacenter) {
         return new Routing<>(
-                kind, datacenter, options, token, new PrimaryForwarding<>(condition, withDatacenter, true));
+                kind, datacenter, options, token, new PrimaryForwarding<>(condition, withDatacenter, true), repeatable);
     }
 
     /** Returns the query options of a read, or {@code null} for other requests. */

@@ -67,7 +67,7 @@ public final class SessionMethods {
             PermissionRules.of(check(SESSION, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("session.renew"),
-            Routing.sideEffectRead(),
+            Routing.<SessionSpecificRequest>sideEffectRead().harmlessToRepeat(),
             SessionSpecificRequestCodec.INSTANCE,
             IndexedSessionsCodec.INSTANCE);
 

@@ -17,7 +17,7 @@ public final class StatusMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            Routing.open(request -> ""),
+            Routing.<Nothing>open(request -> "").harmlessToRepeat(),
             new NothingCodec(),
             new NothingCodec());
 
@@ -27,7 +27,7 @@ public final class StatusMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            Routing.open(DCSpecificRequest::datacenter),
+            Routing.<DCSpecificRequest>open(DCSpecificRequest::datacenter).harmlessToRepeat(),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.STRING);
 
@@ -37,7 +37,7 @@ public final class StatusMethods {
             Feature.BASELINE,
             PermissionRules.none(),
             RateClass.EXEMPT,
-            Routing.open(DCSpecificRequest::datacenter),
+            Routing.<DCSpecificRequest>open(DCSpecificRequest::datacenter).harmlessToRepeat(),
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(Codecs.STRING));
 

@@ -30,10 +30,11 @@ import dev.praetor.server.replication.Replication;
 import dev.praetor.server.route.AppliedIndex;
 import dev.praetor.server.route.CallObserver;
 import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.ForwardedReads;
 import dev.praetor.server.route.HeldTokens;
+import dev.praetor.server.route.LeaderCalls;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.LeaderTokens;
+import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.route.Placement;
 import dev.praetor.server.route.RemoteLeader;
 import dev.praetor.server.route.ServerClient;
@@ -75,7 +76,7 @@ final class RequestRouting implements Router, AutoCloseable {
     private final @Nullable Relay relay;
     private final CallObserver observer;
     private final @Nullable RemoteLeader leader;
-    private final ForwardedReads reads;
+    private final @Nullable LeaderCalls forwarded;
     private final Placement placement;
     private final Router dispatch;
 
@@ -103,7 +104,9 @@ final class RequestRouting implements Router, AutoCloseable {
                 tools.random(),
                 leader != null,
                 consensus::hasCaughtUp);
-        reads = new ForwardedReads(tools.watchExecutor());
+        forwarded = links == null || leader == null
+                ? null
+                : new LeaderCalls(leader, new PeerClient(links.calls()), tools.timers(), tools.watchExecutor());
         placement = new Placement(settings.datacenter(), hold);
         CallTimes times = new CallTimes(
                 timings.rpcClient(), timings.rpcHold(), settings.watches().queryTimes());
@@ -134,10 +137,10 @@ final class RequestRouting implements Router, AutoCloseable {
         dispatch = new ServerRouter(
                 services,
                 placement,
-                links == null || leader == null ? null : new ServerClient(links.calls(), leader),
-                reads,
+                links == null || forwarded == null
+                        ? null
+                        : new ServerClient(links.calls(), forwarded, times, tools.clock()),
                 datacenters.calls(),
-                times,
                 guard,
                 applied,
                 writes.phase(),
@@ -257,7 +260,9 @@ final class RequestRouting implements Router, AutoCloseable {
             tools.watchExecutor().execute(guard::restartStreams);
         }
         placement.hold().leadership(leadership);
-        reads.leadership(leadership);
+        if (forwarded != null) {
+            forwarded.leadership(leadership);
+        }
     }
 
     @Override

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 class ClientRouterTest {
 
     private static final Duration HOLD = Duration.ofSeconds(7);
+    private static final CallTimes TIMES = new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT);
 
     private final TestCluster cluster = new TestCluster(3);
     private final List<TestServer> running = List.of(cluster.start(0), cluster.start(1), cluster.start(2));
@@ -49,12 +50,10 @@ class ClientRouterTest {
     private final LanServers servers =
             new LanServers(TestServer.DATACENTER, () -> pools.lan().members());
     private final ServerSelector selector =
-            new ServerSelector(servers, server -> false, new Random(1), failures::incrementAndGet);
+            new ServerSelector(servers, () -> 4, server -> false, new Random(1), failures::incrementAndGet);
     private final LeaderHold hold = LeaderHold.ofClient(HOLD, cluster.timers, Runnable::run, new Random(1));
-    private final ClientRouter client = new ClientRouter(
-            new ServerClient(cluster.links().calls(), selector),
-            hold,
-            new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT));
+    private final ClientRouter client =
+            new ClientRouter(new ServerClient(cluster.links().calls(), selector, TIMES, cluster.clock), hold);
 
     ClientRouterTest() {
         cluster.timers.advance(TestCluster.ELECTION.plusSeconds(4));
@@ -107,9 +106,8 @@ class ClientRouterTest {
     @Test
     void failFastRouterTriesTwoServersThenFails() {
         running.getFirst().put("k", "v");
-        FailFastRouter failFast = new FailFastRouter(
-                new ServerClient(cluster.links().calls(), selector),
-                new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT));
+        FailFastRouter failFast =
+                new FailFastRouter(new ServerClient(cluster.links().calls(), selector, TIMES, cluster.clock));
         KeyRequest request = new KeyRequest(
                 "", Bytes.of("k"), new QueryOptionsBuilder().allowStale(true).build());
         kill(selector.server());
@@ -178,10 +176,7 @@ class ClientRouterTest {
             @Override
             public void close() {}
         };
-        ClientRouter router = new ClientRouter(
-                new ServerClient(calls, selector),
-                hold,
-                new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT));
+        ClientRouter router = new ClientRouter(new ServerClient(calls, selector, TIMES, cluster.clock), hold);
         KVSRequest set = new KVSRequest(
                 "", "set", new DirEntryBuilder().key(Bytes.of("k")).build(), TestServer.NO_TOKEN);
 
@@ -211,8 +206,8 @@ class ClientRouterTest {
     void clientsSpreadOverTheServers() {
         Set<ServerAddress> first = new HashSet<>();
         for (int seed = 0; seed < 32; seed++) {
-            first.add(
-                    new ServerSelector(servers, server -> false, new Random(seed), failures::incrementAndGet).server());
+            first.add(new ServerSelector(servers, () -> 4, server -> false, new Random(seed), failures::incrementAndGet)
+                    .server());
         }
         assertThat(first).hasSize(3);
     }

@@ -3,6 +3,7 @@ package dev.praetor.server;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.CallHandler;
@@ -24,19 +25,23 @@ final class FakeCalls implements CallClient {
 
     private static final CallOrigin ORIGIN = new CallOrigin(new InetSocketAddress("127.0.0.1", 1), false);
 
+    private final Timers timers;
     private final IntFunction<Optional<CallHandler>> servers;
 
     /** The ports of servers that accept calls but never respond. */
     final Set<Integer> frozen = new HashSet<>();
 
-    FakeCalls(IntFunction<Optional<CallHandler>> servers) {
+    FakeCalls(Timers timers, IntFunction<Optional<CallHandler>> servers) {
+        this.timers = timers;
         this.servers = servers;
     }
 
     @Override
     public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
         if (frozen.contains(server.address().getPort())) {
-            return new PendingReply<>();
+            PendingReply<byte[]> silence = new PendingReply<>();
+            timers.schedule(timeout, () -> silence.fail(new CallFailedException("i/o deadline reached", true, null)));
+            return silence;
         }
         Optional<CallHandler> handler = servers.apply(server.address().getPort());
         if (handler.isEmpty()) {

@@ -57,10 +57,12 @@ public final class TestCluster implements AutoCloseable {
 
     final RunToCompletion executor = new RunToCompletion();
     private final List<TestServer> servers = new ArrayList<>();
-    private final FakeCalls calls = new FakeCalls(port -> servers.stream()
-            .filter(server -> server.port() == port && !server.isClosed())
-            .findFirst()
-            .map(server -> server.node.calls()));
+    private final FakeCalls calls = new FakeCalls(
+            timers,
+            port -> servers.stream()
+                    .filter(server -> server.port() == port && !server.isClosed())
+                    .findFirst()
+                    .map(server -> server.node.calls()));
 
     /** Creates a cluster with the given number of members, all stopped. */
     public TestCluster(int members) {

@@ -1,6 +1,8 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.client.ServerHealth;
+import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.config.RuntimeConfig;
@@ -53,6 +55,7 @@ record ClientCore(
         Loops loops,
         ConnectionPool connectionPool,
         LeaderHold hold,
+        ServerHealth health,
         ServerRebalancer rebalancer,
         Router router,
         ConsulPeering peering,
@@ -79,7 +82,12 @@ record ClientCore(
         Timers timers = time.timers();
         Sample failures = agent.metrics.counter("client.rpc.failed");
         ServerChoice servers = heartbeats == null
-                ? new ServerSelector(gossip.servers(), server -> !security.usesTls(server), random, failures::increment)
+                ? new ServerSelector(
+                        gossip.servers(),
+                        () -> gossip.pools().lan().members().size(),
+                        server -> !security.usesTls(server),
+                        random,
+                        failures::increment)
                 : heartbeats.start(new HeartbeatSender.Transport(
                         connectionPool, agent.tokens::ofAgent, time.clock(), timers, random, failures::increment));
         CallTimes times = new CallTimes(
@@ -87,20 +95,26 @@ record ClientCore(
                 config.get(RpcKeys.HOLD_TIMEOUT),
                 config.queryTimes());
         LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, agent.blocking, random);
-        ServerRebalancer rebalancer =
-                new ServerRebalancer(() -> List.of(servers), new PeerClient(connectionPool), timers, random);
-        rebalancer.start();
         String datacenter = config.node().datacenter();
-        ServerClient direct = new ServerClient(connectionPool, servers);
+        ServerProbe probe = new ServerProbe(connectionPool, datacenter, time.clock());
+        Sample switches = agent.metrics.counter("client.server_switches");
+        ServerHealth health = new ServerHealth(
+                servers,
+                probe,
+                new ServerHealth.Context(time.clock(), timers, agent.blocking, random, switches::increment));
+        ServerRebalancer rebalancer =
+                new ServerRebalancer(() -> List.of(health), new PeerClient(connectionPool), timers, random);
+        rebalancer.start();
+        ServerClient direct = new ServerClient(connectionPool, health, times, time.clock());
         // An RPC passes ClientReads, ThrottledRouter, ConsulPeering and ClientRouter. A read that a stream serves
         // sends no RPC, so it must not count against the rate limit; a peering call that goes over gRPC must.
         ConsulPeering peering = new ConsulPeering(
-                new ClientRouter(direct, hold, times), gossip.servers()::areConsul, dialer, servers, times, timers);
+                new ClientRouter(direct, hold), gossip.servers()::areConsul, dialer, servers, times, timers);
         Router router = new ThrottledRouter(
                 peering, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, time.clock());
         RemoteTokenResolver tokens = new RemoteTokenResolver(
                 config.remoteAcls(),
-                new AclCalls(new FailFastRouter(direct, times), datacenter, datacenter, agent.blocking),
+                new AclCalls(new FailFastRouter(direct), datacenter, datacenter, agent.blocking),
                 () -> AclLookup.EMPTY,
                 agent.access.observer(),
                 time.clock());
@@ -115,16 +129,13 @@ record ClientCore(
                 config,
                 new ClientReads.Context(datacenter, agent.permissions, agent.metrics, time.clock(), timers, random),
                 new ClientReads.Servers(
-                        new CountedRouter(gate.observing(router), agent.metrics),
-                        dialer,
-                        connectionPool,
-                        servers,
-                        servers),
+                        new CountedRouter(gate.observing(router), agent.metrics), dialer, health, probe),
                 GrpcTelemetry.ofClient(agent.metrics));
         return new ClientCore(
                 loops,
                 connectionPool,
                 hold,
+                health,
                 rebalancer,
                 reads.router(),
                 peering,
@@ -160,6 +171,7 @@ record ClientCore(
         reads.close();
         peering.close();
         rebalancer.close();
+        health.close();
         hold.close();
         connectionPool.close();
         loops.close();

@@ -5,11 +5,16 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +29,7 @@ public final class ServerSelector implements ServerChoice {
     private static final Logger MANAGER = LoggerFactory.getLogger("agent.router.manager");
 
     private final LanServers servers;
+    private final IntSupplier members;
     private final PlaintextRpcHint plaintextHint;
     private final Random random;
     private final Runnable onFailure;
@@ -32,29 +38,53 @@ public final class ServerSelector implements ServerChoice {
     @GuardedBy("this")
     private final List<String> order = new ArrayList<>();
 
+    /** The servers that the order skips. Any error moves to the next server, which must not be a frozen one. */
+    @GuardedBy("this")
+    private final Set<String> avoided = new HashSet<>();
+
     /**
+     * @param members the number of agents in the datacenter
      * @param isPlaintext whether connections to a server are plaintext
      * @param onFailure called for each attempt that finds no server, no response or no leader
      */
-    public ServerSelector(LanServers servers, Predicate<ServerAddress> isPlaintext, Random random, Runnable onFailure) {
+    public ServerSelector(
+            LanServers servers,
+            IntSupplier members,
+            Predicate<ServerAddress> isPlaintext,
+            Random random,
+            Runnable onFailure) {
         this.servers = servers;
+        this.members = members;
         this.plaintextHint = new PlaintextRpcHint(isPlaintext);
         this.random = random;
         this.onFailure = onFailure;
     }
 
     @Override
-    public synchronized ServerAddress server() {
-        Map<String, ServerAddress> alive = ordered();
-        for (String id : order) {
-            ServerAddress first = alive.get(id);
-            if (first != null) {
-                return first;
-            }
+    public ServerAddress server() {
+        ServerAddress current = current();
+        if (current != null) {
+            return current;
         }
         onFailure.run();
         MANAGER.warn("No servers available");
         throw new RpcException("No known Consul servers");
+    }
+
+    @Override
+    public synchronized @Nullable ServerAddress current() {
+        Map<String, ServerAddress> alive = ordered();
+        for (String id : order) {
+            if (!avoided.contains(id)) {
+                return alive.get(id);
+            }
+        }
+        return order.isEmpty() ? null : alive.get(order.getFirst());
+    }
+
+    @Override
+    public int members() {
+        return members.getAsInt();
     }
 
     /** Returns the live servers and updates the order to match them. */
@@ -62,6 +92,7 @@ public final class ServerSelector implements ServerChoice {
     private Map<String, ServerAddress> ordered() {
         Map<String, ServerAddress> alive = alive();
         order.retainAll(alive.keySet());
+        avoided.retainAll(order);
         for (String id : alive.keySet()) {
             if (!order.contains(id)) {
                 order.add(random.nextInt(order.size() + 1), id);
@@ -88,6 +119,16 @@ public final class ServerSelector implements ServerChoice {
             if (address.equals(server)) {
                 order.remove(id);
                 order.addFirst(id);
+                avoided.remove(id);
+            }
+        });
+    }
+
+    @Override
+    public synchronized void avoid(ServerAddress server) {
+        ordered().forEach((id, address) -> {
+            if (address.equals(server)) {
+                avoided.add(id);
             }
         });
     }
@@ -98,6 +139,12 @@ public final class ServerSelector implements ServerChoice {
 
     @Override
     public void unavailable() {
+        synchronized (this) {
+            // The remaining server fails too, so the avoided ones may be the better choice by now.
+            if (avoided.size() >= order.size() - 1) {
+                avoided.clear();
+            }
+        }
         onFailure.run();
     }
 
@@ -117,9 +164,9 @@ public final class ServerSelector implements ServerChoice {
 
     /** Moves the server to the end of the order if it is the current one. */
     private synchronized void moveToEnd(ServerAddress server) {
-        Map<String, ServerAddress> alive = ordered();
-        if (!order.isEmpty() && server.equals(alive.get(order.getFirst()))) {
-            order.addLast(order.removeFirst());
+        if (server.equals(current())) {
+            Map<String, ServerAddress> alive = ordered();
+            order.sort(Comparator.comparing(id -> server.equals(alive.get(id))));
         }
     }
 

@@ -4,9 +4,14 @@ import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
 
 /** Encodes and decodes the msgpack bodies of Consul's RPC protocol (wire-rpc.md section 3). */
 public final class CallBodies {
+
+    private static final int FIXMAP = 0x80;
 
     private CallBodies() {}
 
@@ -17,6 +22,22 @@ public final class CallBodies {
     /** Encodes a request without its token. */
     static <T> byte[] encodeWithoutToken(T value, Codec<T> codec) {
         return encode(value, codec, MsgpackWriter.withoutToken());
+    }
+
+    /**
+     * Returns a copy of a blocking query with another wait time. Every request embeds its query options in its
+     * top-level map, where a later field replaces an earlier one.
+     */
+    static <T> T withWait(T request, Codec<T> codec, Duration wait) {
+        byte[] body = encode(request, codec);
+        boolean isShort = (body[0] & 0xf0) == FIXMAP;
+        int fields = isShort ? body[0] & 0x0f : ByteBuffer.wrap(body).getShort(1);
+        MsgpackWriter out = new MsgpackWriter();
+        out.mapHeader(fields + 1);
+        out.verbatim(Arrays.copyOfRange(body, isShort ? 1 : 3, body.length));
+        out.key("MaxQueryTime");
+        out.int64(wait.toNanos());
+        return decode(out.toByteArray(), codec);
     }
 
     private static <T> byte[] encode(T value, Codec<T> codec, MsgpackWriter out) {

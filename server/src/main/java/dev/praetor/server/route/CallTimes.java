@@ -32,8 +32,13 @@ public record CallTimes(Supplier<Duration> call, Duration hold, QueryTimes waits
             Duration timeout = call.get();
             return timeout.isPositive() ? timeout : MAX_TIMEOUT;
         }
-        Duration requested = options.maxQueryTime().isPositive() ? options.maxQueryTime() : waits.of(Duration.ZERO);
-        Duration wait = requested.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : requested;
+        Duration wait = waitOf(options);
         return wait.plus(wait.dividedBy(JITTER_FRACTION)).plus(hold);
+    }
+
+    /** Returns how long a blocking query waits for a change. */
+    Duration waitOf(QueryOptions options) {
+        Duration requested = options.maxQueryTime().isPositive() ? options.maxQueryTime() : waits.of(Duration.ZERO);
+        return requested.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : requested;
     }
 }

@@ -1,7 +1,6 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -12,13 +11,11 @@ import dev.praetor.protocol.RpcResponse;
  * usually on another server, until {@code limits.rpc_hold_timeout} expires (wire-rpc.md 4.1). Thread-safe.
  *
  * @param hold created by {@link LeaderHold#ofClient} and closed by its creator
- * @param times the RPC timeouts
  */
-public record ClientRouter(ServerClient servers, LeaderHold hold, CallTimes times) implements Router {
+public record ClientRouter(ServerClient servers, LeaderHold hold) implements Router {
 
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-        QueryOptions options = method.routing().optionsOf(request);
-        return hold.call(false, () -> servers.call(method, request, options != null, times.of(options), caller));
+        return hold.call(false, () -> servers.call(method, request, caller, this));
     }
 }

@@ -1,7 +1,6 @@
 package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -14,9 +13,8 @@ import dev.praetor.protocol.TryAgainException;
  * {@link ClientRouter} waits and retries. Thread-safe.
  *
  * @param servers switches to another server after each failed RPC
- * @param times the RPC timeouts
  */
-public record FailFastRouter(ServerClient servers, CallTimes times) implements Router {
+public record FailFastRouter(ServerClient servers) implements Router {
 
     private static final int ATTEMPTS = 2;
 
@@ -26,8 +24,7 @@ public record FailFastRouter(ServerClient servers, CallTimes times) implements R
     }
 
     private <Q, R> Reply<RpcResponse<R>> attempt(Method<Q, R> method, Q request, int attemptsLeft) {
-        QueryOptions options = method.routing().optionsOf(request);
-        return servers.call(method, request, options != null, times.of(options)).otherwise(cause -> {
+        return servers.call(method, request, Caller.SELF, this).otherwise(cause -> {
             if (!(cause instanceof TryAgainException)) {
                 return Reply.failed(cause);
             }

@@ -19,9 +19,9 @@ public final class LeaderTokens implements FollowerTokenResolver.Leader {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final RemoteLeader leader;
-    private final ServerClient client;
+    private final PeerClient client;
 
-    private LeaderTokens(RemoteLeader leader, ServerClient client) {
+    private LeaderTokens(RemoteLeader leader, PeerClient client) {
         this.leader = leader;
         this.client = client;
     }
@@ -35,8 +35,7 @@ public final class LeaderTokens implements FollowerTokenResolver.Leader {
             StateTokenResolver local, @Nullable ServerLinks links, @Nullable RemoteLeader leader, Timers timers) {
         return links == null || leader == null
                 ? local
-                : new FollowerTokenResolver(
-                        local, new LeaderTokens(leader, new ServerClient(links.calls(), leader)), timers);
+                : new FollowerTokenResolver(local, new LeaderTokens(leader, new PeerClient(links.calls())), timers);
     }
 
     @Override
@@ -54,6 +53,6 @@ public final class LeaderTokens implements FollowerTokenResolver.Leader {
     public Reply<?> find(String secret) {
         QueryOptions options = new QueryOptionsBuilder().token(secret).build();
         ACLTokenGetRequest request = new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, false, "", options);
-        return client.call(AclMethods.TOKEN_READ, request, true, TIMEOUT);
+        return Reply.defer(() -> client.call(leader.server(), AclMethods.TOKEN_READ, request, TIMEOUT));
     }
 }

@@ -4,13 +4,17 @@ import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.history.WriteOrigin;
+import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TryAgainException;
@@ -19,6 +23,11 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Forwards RPCs from a server to the leader, or from a client agent to any server (wire-rpc.md 4.1). Thread-safe. */
 public final class ServerClient {
@@ -43,6 +52,11 @@ public final class ServerClient {
             return 0;
         }
 
+        /** Returns whether two connections to the address may lead to different servers. */
+        default boolean isLoadBalancer(ServerAddress server) {
+            return false;
+        }
+
         /** Called when an RPC to a server fails. */
         default void failed(ServerAddress server, String method, String reason) {}
 
@@ -51,34 +65,62 @@ public final class ServerClient {
          * as a denial, is the response of a working cluster.
          */
         default void unavailable() {}
+
+        /** Returns the final reply of a call, which the destination may move or fail if its server goes bad. */
+        default <T> Reply<T> track(ServerAddress server, SentCall<T> call) {
+            return call.reply();
+        }
     }
 
     private static final String CALL_ERROR_PREFIX = ErrorMessages.FORWARDED;
     private static final String CONNECT_ERROR_PREFIX = "rpc error getting client: ";
 
+    /** The wait time of a repeated blocking query that has none left. Zero would select the default. */
+    private static final Duration MIN_WAIT = Duration.ofMillis(1);
+
+    /**
+     * A blocking query that loses its connection after this time starts over, instead of using up its retries. One that
+     * finds no server or no leader must fail, because that error makes a lock holder step down.
+     */
+    private static final Duration ESTABLISHED = Duration.ofSeconds(1);
+
     private final CallClient client;
     private final Destination destination;
+    private final CallTimes times;
+    private final Clock clock;
     private final DecodedResponseCache replies = new DecodedResponseCache();
 
-    public ServerClient(CallClient client, Destination destination) {
+    public ServerClient(CallClient client, Destination destination, CallTimes times, Clock clock) {
         this.client = new NamedPortsFallback(client);
         this.destination = destination;
+        this.times = times;
+        this.clock = clock;
+    }
+
+    /** Returns the error for a call that must not be repeated, and whose server is gone. */
+    public static RpcException outcomeUnknown(String role, ServerAddress server) {
+        return new RpcException(CALL_ERROR_PREFIX + role + " at " + server.hostAndPort()
+                + " stopped responding; the request may or may not have been applied");
     }
 
     /**
-     * Sends an RPC without retrying.
+     * Sends an RPC to the current server.
      *
-     * @param idempotent whether the RPC has no side effects, so that it can be retried even if the server received it
-     * @param timeout the time allowed for the response
+     * @param router starts the RPC over if it is repeatable and the destination moves it
      * @return fails with {@link TryAgainException} if the RPC can be retried, otherwise with {@link RpcException}
      */
-    <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, boolean idempotent, Duration timeout) {
-        return call(method, request, idempotent, timeout, Caller.SELF);
+    public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller, Router router) {
+        Function<Q, Reply<RpcResponse<R>>> repeat = remaining -> router.call(method, remaining, caller);
+        return callOr(method, request, caller, method.routing().repeatable() ? repeat : null);
     }
 
-    /** Like the other {@code call}, but a write carries the address of the caller's client. */
-    <Q, R> Reply<RpcResponse<R>> call(
-            Method<Q, R> method, Q request, boolean idempotent, Duration timeout, Caller caller) {
+    /**
+     * Like {@link #call}, with any reaction to a move.
+     *
+     * @param onMove gets the request, with the time that a blocking query has left
+     */
+    <Q, R> Reply<RpcResponse<R>> callOr(
+            Method<Q, R> method, Q request, Caller caller, @Nullable Function<Q, Reply<RpcResponse<R>>> onMove) {
         ServerAddress server;
         byte[] body;
         try {
@@ -87,11 +129,42 @@ public final class ServerClient {
         } catch (TryAgainException | RpcException | MemoryLimitException unsent) {
             return Reply.failed(unsent);
         }
-        Reply<byte[]> sent = client.callFor(
-                idempotent ? WriteOrigin.UNKNOWN : caller.client(), server, method.name(), body, timeout);
+        Routing<Q> routing = method.routing();
+        QueryOptions options = routing.optionsOf(request);
+        Reply<RpcResponse<R>> reply =
+                send(server, method, body, options == null ? caller.client() : WriteOrigin.UNKNOWN, times.of(options));
+        String datacenter = routing.datacenter().apply(request);
+        boolean viaLeader = routing.kind() == Routing.Kind.LEADER
+                && !routing.acceptsStale(request)
+                && (datacenter.isEmpty() || datacenter.equals(server.datacenter()));
+        if (options == null || options.minQueryIndex() == 0 || onMove == null) {
+            return destination.track(
+                    server,
+                    new SentCall<>(reply, false, viaLeader, onMove == null ? null : () -> onMove.apply(request)));
+        }
+
+        long sentAt = clock.nanoTime();
+        Supplier<Duration> waited = () -> Duration.ofNanos(clock.nanoTime() - sentAt);
+        Duration wait = times.waitOf(options);
+        // With its full wait time, the query could outlast its caller's timeout.
+        Supplier<Reply<RpcResponse<R>>> resume = () -> onMove.apply(CallBodies.withWait(
+                request, method.requestCodec(), Collections.max(List.of(wait.minus(waited.get()), MIN_WAIT))));
+        return destination
+                .track(server, new SentCall<>(reply, true, viaLeader, resume))
+                .otherwise(cause -> cause instanceof TryAgainException again
+                                && again.isInterrupted()
+                                && waited.get().compareTo(ESTABLISHED) >= 0
+                                && waited.get().compareTo(wait) < 0
+                        ? resume.get()
+                        : Reply.failed(cause));
+    }
+
+    private <R> Reply<RpcResponse<R>> send(
+            ServerAddress server, Method<?, R> method, byte[] body, WriteOrigin origin, Duration timeout) {
+        Reply<byte[]> sent = client.callFor(origin, server, method.name(), body, timeout);
         PendingReply<RpcResponse<R>> response = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
-            Outcome<RpcResponse<R>> result = toOutcome(method, outcome, idempotent);
+            Outcome<RpcResponse<R>> result = toOutcome(method, outcome);
             if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }
@@ -104,10 +177,10 @@ public final class ServerClient {
         return response;
     }
 
-    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome, boolean idempotent) {
+    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome) {
         return switch (outcome) {
             case Outcome.Success<byte[]>(byte[] body) -> decode(method, body);
-            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause, idempotent));
+            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause));
         };
     }
 
@@ -121,13 +194,14 @@ public final class ServerClient {
         }
     }
 
-    private static RuntimeException failure(Method<?, ?> method, Throwable cause, boolean idempotent) {
+    private static RuntimeException failure(Method<?, ?> method, Throwable cause) {
         return switch (cause) {
             case RemoteException rejected -> remoteError(method, rejected);
             case CallFailedException failed
             when !failed.sent() -> new TryAgainException(CONNECT_ERROR_PREFIX + failed.getMessage());
             case CallFailedException failed
-            when idempotent -> new TryAgainException(CALL_ERROR_PREFIX + failed.getMessage());
+            when method.routing().repeatable() ->
+                TryAgainException.interrupted(CALL_ERROR_PREFIX + failed.getMessage());
             default -> new RpcException(CALL_ERROR_PREFIX + cause.getMessage());
         };
     }

@@ -29,16 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param services this server's services
  * @param leader forwards to a remote leader; {@code null} for a standalone server
  * @param datacenters forwards to other datacenters
- * @param times the timeouts for RPCs to the leader
  * @param guard invokes the services with the caller's permissions
  */
 public record ServerRouter(
         Services services,
         Placement placement,
         @Nullable ServerClient leader,
-        ForwardedReads reads,
         DatacenterCalls datacenters,
-        CallTimes times,
         GuardedCalls guard,
         AppliedIndex applied,
         PhaseGate phase,
@@ -105,13 +102,9 @@ public record ServerRouter(
 
     private <Q, R> Reply<RpcResponse<R>> callLeader(
             ServerClient leaderClient, Method<Q, R> method, Q request, Caller caller) {
-        QueryOptions options = method.routing().optionsOf(request);
-        Supplier<Reply<RpcResponse<R>>> send =
-                () -> leaderClient.call(method, request, options != null, times.of(options), caller);
-        if (method.equals(AgentlessMethods.UPDATE)) {
-            return reads.forward(send, this::abandonHeartbeat);
-        }
-        return options == null ? send.get() : reads.forward(send, () -> call(method, request, caller));
+        return method.equals(AgentlessMethods.UPDATE)
+                ? leaderClient.callOr(method, request, caller, _ -> abandonHeartbeat())
+                : leaderClient.call(method, request, caller, this);
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.praetor.agent.stream;
 
 import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.client.ServerHealth;
+import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.RpcKeys;
@@ -10,10 +12,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.http2.GrpcObserver;
 import dev.praetor.protocol.Router;
-import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.client.Dialer;
-import dev.praetor.server.members.ServerFailover;
-import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -45,15 +44,9 @@ public final class ClientReads implements AutoCloseable {
      * The ways to reach the servers.
      *
      * @param router the rest of the request chain
-     * @param current the server that gets the RPCs
-     * @param all the servers to try if that one does not respond
+     * @param health selects the server, and moves the streams when it goes bad
      */
-    public record Servers(
-            Router router,
-            Dialer dialer,
-            CallClient connections,
-            ServerClient.Destination current,
-            ServerFailover all) {}
+    public record Servers(Router router, Dialer dialer, ServerHealth health, ServerProbe probe) {}
 
     private final Router router;
     private final Router dnsRouter;
@@ -62,9 +55,7 @@ public final class ClientReads implements AutoCloseable {
     private final @Nullable OutageCopies outageCopies;
 
     public ClientReads(RuntimeConfig config, Context agent, Servers servers, GrpcObserver observer) {
-        ServerProbe probe = ServerProbe.over(servers.connections(), agent.datacenter());
-        outage = new ServerOutage(
-                servers.current(), servers.all(), probe, agent.clock(), agent.timers(), agent.random());
+        outage = new ServerOutage(servers.health()::anyResponds, agent.clock(), agent.timers(), agent.random());
         boolean enabled = config.get(RpcKeys.USE_LOCAL_READS);
         boolean deniesInOutage =
                 config.get(AclKeys.ENABLED) && config.remoteAcls().downPolicy().equals("deny");
@@ -85,7 +76,7 @@ public final class ClientReads implements AutoCloseable {
                 ? new StreamedHealth(
                         remote,
                         servers.dialer(),
-                        servers.current(),
+                        servers.health(),
                         agent.datacenter(),
                         config.queryTimes(),
                         agent.timers(),
@@ -101,7 +92,12 @@ public final class ClientReads implements AutoCloseable {
                 }
             });
             LocalReads local = new LocalReads(
-                    streamed, probe, agent, seen, aclTtl(config), copies == null ? _ -> {} : copies::forget);
+                    streamed,
+                    server -> servers.probe().read(server, true),
+                    agent,
+                    seen,
+                    aclTtl(config),
+                    copies == null ? _ -> {} : copies::forget);
             router = local;
             forDns = local::callForDns;
         } else {

@@ -66,11 +66,12 @@ final class DnsFallback implements Router {
                 copies.lookUp(read, router, caller),
                 PATIENCE,
                 timers,
-                failure -> outage.check().then(reach -> switch (reach) {
-                    case NONE -> failure == null ? afterGrace(read, PendingReply::new) : fromCopy(read);
-                    case OTHER_SERVER -> copies.lookUp(read, router, caller);
-                    // The read itself will complete the reply, unless it has already failed.
-                    case CURRENT_SERVER -> failure == null ? new PendingReply<>() : Reply.failed(failure);
+                failure -> outage.check().then(anyResponds -> {
+                    if (!anyResponds) {
+                        return failure == null ? afterGrace(read, PendingReply::new) : fromCopy(read);
+                    }
+                    // A running read completes the reply itself, on another server if necessary.
+                    return failure == null ? new PendingReply<>() : Reply.failed(failure);
                 }));
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;

@@ -9,6 +9,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
@@ -18,6 +19,7 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The router that serves the stale health queries of often read services from their views, and makes them show this
@@ -67,7 +70,7 @@ final class LocalReads implements Router {
      */
     LocalReads(
             StreamedHealth streams,
-            ServerProbe probe,
+            Function<ServerAddress, Reply<QueryMeta>> probe,
             ClientReads.Context agent,
             SeenIndexes seen,
             Duration aclTtl,

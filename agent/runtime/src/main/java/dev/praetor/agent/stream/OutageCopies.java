@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.agent.stream.IndexedCopy.Result;
 import dev.praetor.agent.stream.IndexedCopy.Sent;
 import dev.praetor.agent.stream.IndexedCopy.Subject;

@@ -1,6 +1,9 @@
 package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
@@ -14,21 +17,28 @@ import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.client.DialListener;
 import dev.praetor.rpc.client.Dialer;
+import dev.praetor.server.route.SentCall;
 import dev.praetor.server.route.ServerClient;
 import io.netty.channel.Channel;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes gRPC calls to the current server over one connection. When the server changes, new calls use the new connection
  * and in-flight calls stay on the old. A server that becomes current again gets no second connection while its first is
- * open, because streams outlive many changes of server. Thread-safe. The lock is not held during callbacks.
+ * open, because streams outlive many changes of server. If the destination moves a server's calls, they end as
+ * unavailable, and their owners start them again. Thread-safe. The lock is not held during callbacks.
  */
 final class ServerStreams implements AutoCloseable {
+
+    /** Behind a load balancer, the probes of the RPC connection say nothing about the server that has the streams. */
+    private static final Duration BALANCED_KEEPALIVE = Duration.ofSeconds(3);
 
     private final Dialer dialer;
     private final ServerClient.Destination servers;
@@ -77,7 +87,9 @@ final class ServerStreams implements AutoCloseable {
 
         @Override
         public void connected(Channel channel) {
-            ClientConnection created = ClientConnection.over(channel, server.nodeName());
+            ClientConnection created = servers.isLoadBalancer(server)
+                    ? ClientConnection.over(channel, server.nodeName(), BALANCED_KEEPALIVE, BALANCED_KEEPALIVE)
+                    : ClientConnection.over(channel, server.nodeName());
             observer.connectionOpened();
             channel.closeFuture().addListener(_ -> {
                 observer.connectionClosed();
@@ -133,6 +145,8 @@ final class ServerStreams implements AutoCloseable {
         Attempt attempt = new Attempt(method, metadata, request, replies);
         try {
             ServerAddress server = servers.server();
+            servers.track(server, new SentCall<>(attempt.completion, true, false, attempt::move))
+                    .whenDone(_ -> {});
             ClientConnection established = connection(server, attempt);
             if (established != null) {
                 attempt.begin(server, established);
@@ -179,6 +193,13 @@ final class ServerStreams implements AutoCloseable {
         private final Map<String, String> metadata;
         private final byte[] request;
         private final ResponseListener replies;
+
+        /** Fails when the call ends or is canceled. A success would count as a response from the server. */
+        private final PendingReply<Void> completion = new PendingReply<>();
+
+        /** Keeps a move from overtaking a message that the connection's thread is delivering. */
+        private final Executor delivery = SerialExecutor.draining("stream", Runnable::run);
+
         private @Nullable Link awaited;
 
         @GuardedBy("this")
@@ -229,27 +250,44 @@ final class ServerStreams implements AutoCloseable {
 
         @Override
         public void metadata(Map<String, String> headers) {
-            if (!isCancelled()) {
-                replies.metadata(headers);
-            }
+            deliver(() -> replies.metadata(headers));
         }
 
         @Override
         public void message(byte[] message) {
-            if (!isCancelled()) {
-                replies.message(message);
-            }
+            deliver(() -> replies.message(message));
         }
 
         @Override
         public void ended(Status status) {
-            if (!isCancelled()) {
+            deliver(() -> {
+                synchronized (this) {
+                    call = null;
+                }
+                cancel();
                 replies.ended(status);
-            }
+            });
+        }
+
+        private void deliver(Runnable event) {
+            delivery.execute(() -> {
+                if (!isCancelled()) {
+                    event.run();
+                }
+            });
+        }
+
+        private Reply<Void> move() {
+            deliver(() -> {
+                cancel();
+                replies.ended(new Status(Code.UNAVAILABLE, "the server does not respond or has lost the leader"));
+            });
+            return Reply.done();
         }
 
         @Override
         public void cancel() {
+            completion.fail(new RpcException("the stream has ended"));
             synchronized (ServerStreams.this) {
                 if (awaited != null) {
                     awaited.waiting.remove(this);

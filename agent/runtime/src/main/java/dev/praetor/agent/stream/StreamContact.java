@@ -2,16 +2,20 @@ package dev.praetor.agent.stream;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.grpc.ResponseListener;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.subscribe.LeaderContact;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,14 +35,14 @@ final class StreamContact {
     private record Confirmation(long leaderSeenAt, boolean knownLeader) {}
 
     private final ServerStreams.Origin origin;
-    private final ServerProbe probe;
+    private final Function<ServerAddress, Reply<QueryMeta>> probe;
     private final Clock clock;
     private final AtomicBoolean asking = new AtomicBoolean();
     private volatile long askedAt;
     private volatile boolean supportsMinIndex;
     private volatile @Nullable Confirmation confirmed;
 
-    StreamContact(ServerStreams.Origin origin, ServerProbe probe, Clock clock) {
+    StreamContact(ServerStreams.Origin origin, Function<ServerAddress, Reply<QueryMeta>> probe, Clock clock) {
         this.origin = origin;
         this.probe = probe;
         this.clock = clock;
@@ -108,7 +112,7 @@ final class StreamContact {
             } else if (status.code() == Code.INVALID_ARGUMENT) {
                 // Consul's servers and older ones reject the request. That confirms the connection, and an RPC does the
                 // rest.
-                probe.send(origin.server())
+                probe.apply(origin.server())
                         .map(meta -> new LeaderContact(meta.lastContact(), meta.knownLeader()))
                         .whenDone(response::complete);
             } else {

@@ -3,6 +3,8 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.client.ServerHealth;
+import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigFixture;
 import dev.praetor.base.metrics.MetricNames;
@@ -22,12 +24,12 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.Loops;
-import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
-import dev.praetor.server.members.ServerFailover;
+import dev.praetor.server.members.LanServers;
+import dev.praetor.server.members.ServerSelector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +66,7 @@ final class ClientReadsTest {
                     ClientReads reads = new ClientReads(
                             ConfigFixture.dev(setting),
                             new ClientReads.Context("dc1", LocalPermissions.OFF, metrics, clock, timers, new Random(1)),
-                            new ClientReads.Servers(this::callServer, dialer, pool, this::noServer, new NoServers()),
+                            servers(dialer, pool, clock, timers),
                             GrpcObserver.NONE)) {
                 for (int read = 0; read < 5; read++) {
                     assertThat(resolves(reads)).isTrue();
@@ -74,6 +76,15 @@ final class ClientReadsTest {
                 assertThat(resolves(reads)).isEqualTo(survivesOutage);
             }
         }
+    }
+
+    private ClientReads.Servers servers(Dialer dialer, ConnectionPool pool, ManualClock clock, ManualTimers timers) {
+        ServerSelector none = new ServerSelector(
+                new LanServers("dc1", List::of), () -> 1, _ -> true, new Random(1), () -> streamRequested = true);
+        ServerProbe probe = new ServerProbe(pool, "dc1", clock);
+        ServerHealth health = new ServerHealth(
+                none, probe, new ServerHealth.Context(clock, timers, Runnable::run, new Random(1), () -> {}));
+        return new ClientReads.Servers(this::callServer, dialer, health, probe);
     }
 
     private static boolean resolves(ClientReads reads) {
@@ -95,21 +106,5 @@ final class ClientReadsTest {
         return reachable
                 ? Reply.of(new RpcResponse<>(method.replyCodec().zero(), Encodings.NONE))
                 : Reply.failed(new RpcException(NO_SERVERS));
-    }
-
-    private ServerAddress noServer() {
-        streamRequested = true;
-        throw new RpcException(NO_SERVERS);
-    }
-
-    private static final class NoServers implements ServerFailover {
-
-        @Override
-        public List<ServerAddress> alternatives() {
-            return List.of();
-        }
-
-        @Override
-        public void prefer(ServerAddress server) {}
     }
 }

@@ -59,9 +59,6 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TxnMethods;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.members.ServerFailover;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,7 +74,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** DNS reads through an outage of two scripted servers. Everything runs on the test's thread. */
+/** DNS reads through an outage of scripted servers. Everything runs on the test's thread. */
 final class DnsFallbackTest {
 
     private enum Health {
@@ -88,15 +85,10 @@ final class DnsFallbackTest {
 
     private static final String TOKEN = "secret";
     private static final QueryMeta META = new QueryMeta(1, Duration.ZERO, true, "", false, 0, false);
-    private static final ServerAddress FIRST =
-            new ServerAddress("dc1", "s1", new InetSocketAddress("127.0.0.1", 1), false);
-    private static final ServerAddress SECOND =
-            new ServerAddress("dc1", "s2", new InetSocketAddress("127.0.0.1", 2), false);
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
-    private final Map<ServerAddress, Health> health = new HashMap<>(Map.of(FIRST, Health.UP, SECOND, Health.UP));
-    private ServerAddress current = FIRST;
+    private Health health = Health.UP;
     private String address = "10.0.0.1";
     private @Nullable Authorizer authorizer = Authorizer.everything();
     private Duration readTime = Duration.ZERO;
@@ -120,22 +112,6 @@ final class DnsFallbackTest {
 
     @BeforeEach
     void start() {
-        ServerFailover all = new ServerFailover() {
-            @Override
-            public List<ServerAddress> alternatives() {
-                return List.of(SECOND, FIRST);
-            }
-
-            @Override
-            public void prefer(ServerAddress server) {
-                current = server;
-            }
-        };
-        ServerProbe probe = server -> switch (health.get(server)) {
-            case UP -> Reply.of(META);
-            case KILLED -> Reply.failed(new RpcException("connection refused"));
-            case FROZEN -> new PendingReply<>();
-        };
         ClientReads.Context agent = new ClientReads.Context(
                 "dc1",
                 _ -> authorizer == null ? Reply.failed(unknownToken()) : Reply.of(new Permissions(authorizer, "id")),
@@ -143,12 +119,21 @@ final class DnsFallbackTest {
                 clock,
                 timers,
                 new Random(1));
-        outage = new ServerOutage(() -> current, all, probe, clock, timers, agent.random());
+        outage = new ServerOutage(this::anyResponds, clock, timers, agent.random());
         SeenIndexes seen = new SeenIndexes("dc1", clock);
         Router servers = outage.observing(seen.observing(this::callServer));
         copies = new OutageCopies(agent, servers, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
         http = copies.observingWrites(servers);
         dns = new DnsFallback(http, copies, outage, agent);
+    }
+
+    private Reply<Boolean> anyResponds() {
+        if (health != Health.FROZEN) {
+            return Reply.of(health == Health.UP);
+        }
+        PendingReply<Boolean> reply = new PendingReply<>();
+        timers.schedule(Duration.ofMillis(900), () -> reply.succeed(false));
+        return reply;
     }
 
     private static RpcException unknownToken() {
@@ -177,7 +162,7 @@ final class DnsFallbackTest {
             default -> method.replyCodec().zero();
         };
         Object found = responses.getOrDefault(method, usual);
-        if (health.get(current) == Health.UP) {
+        if (health == Health.UP) {
             timers.schedule(readTime, () -> {
                 if (authorizer == null) {
                     reply.fail(unknownToken());
@@ -212,7 +197,7 @@ final class DnsFallbackTest {
     }
 
     private void setAll(Health state) {
-        health.replaceAll((_, _) -> state);
+        health = state;
     }
 
     /** Returns the value or the error message that a read has after some time, or "waiting". */
@@ -490,22 +475,17 @@ final class DnsFallbackTest {
         setAll(Health.KILLED);
         resolve("web", 300);
         address = "10.0.0.2";
-        health.put(SECOND, Health.UP);
+        setAll(Health.UP);
         timers.advance(Duration.ofSeconds(3));
         assertThat(resolve("web", 0)).isEqualTo("10.0.0.2");
     }
 
     @Test
-    void aSlowReadOrOneFrozenServerIsNoOutage() {
+    void aSlowReadIsNoOutage() {
         resolve("web", 0);
         address = "10.0.0.2";
         readTime = Duration.ofSeconds(3);
         assertThat(resolve("web", 3000)).isEqualTo("10.0.0.2");
-        address = "10.0.0.3";
-        readTime = Duration.ZERO;
-        health.put(FIRST, Health.FROZEN);
-        assertThat(resolve("web", 500)).isEqualTo("10.0.0.3");
-        timers.advance(Duration.ofSeconds(1));
         assertThat(outage.isOngoing()).isFalse();
     }
 

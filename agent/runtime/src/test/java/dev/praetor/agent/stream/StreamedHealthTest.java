@@ -40,8 +40,12 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
+import dev.praetor.server.route.SentCall;
+import dev.praetor.server.route.ServerClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -285,6 +289,46 @@ final class StreamedHealthTest {
                 next(subscriptions);
             }
             assertThat(port.connectionsOf(address.getAddress())).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aStreamThatALoadBalancerPassedToAFrozenServerEndsAndCountsAsNoResponse() throws Exception {
+        CompletableFuture<Outcome<?>> tracked = new CompletableFuture<>();
+        CompletableFuture<Status> ended = new CompletableFuture<>();
+        try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ServerStreams streams =
+                        new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), new ServerClient.Destination() {
+                            @Override
+                            public ServerAddress server() {
+                                return new ServerAddress(
+                                        "dc1", "s1", (InetSocketAddress) frozen.getLocalSocketAddress(), false);
+                            }
+
+                            @Override
+                            public boolean isLoadBalancer(ServerAddress server) {
+                                return true;
+                            }
+
+                            @Override
+                            public <T> Reply<T> track(ServerAddress server, SentCall<T> call) {
+                                call.reply().whenDone(tracked::complete);
+                                return new PendingReply<>();
+                            }
+                        })) {
+            streams.call(ServerMethods.SUBSCRIBE, new ViewKey("web", false, "").request("dc1"), new ResponseListener() {
+                @Override
+                public void message(byte[] message) {}
+
+                @Override
+                public void ended(Status status) {
+                    ended.complete(status);
+                }
+            });
+
+            // The usual keepalive takes 40 seconds.
+            assertThat(ended.get(35, TimeUnit.SECONDS).code()).isEqualTo(Code.UNAVAILABLE);
+            assertThat(tracked.get()).isInstanceOf(Outcome.Failure.class);
         }
     }
 

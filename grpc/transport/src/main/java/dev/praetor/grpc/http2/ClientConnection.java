@@ -73,8 +73,14 @@ public final class ClientConnection {
      * @param authority the value of the {@code :authority} header
      */
     public static ClientConnection over(Channel channel, String authority) {
+        return over(channel, authority, PING_INTERVAL, PING_TIMEOUT);
+    }
+
+    /** Like the other {@code over}, with another keepalive. Consul's servers close a connection that pings too often. */
+    public static ClientConnection over(
+            Channel channel, String authority, Duration pingInterval, Duration pingTimeout) {
         Http2Client client = Http2Client.over(channel);
-        client.keepAlive(PING_INTERVAL, PING_TIMEOUT);
+        client.keepAlive(pingInterval, pingTimeout);
         return new ClientConnection(client, channel.eventLoop(), authority);
     }
 

@@ -128,6 +128,9 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     /** Whether the sender waits for an address. */
     private boolean isIdle = true;
 
+    /** Whether the server may hold the latest heartbeat. */
+    private boolean isHeld;
+
     private long attempt;
     private int failures;
     private int rounds;
@@ -229,6 +232,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         if (closed) {
             return;
         }
+        isHeld = held;
         long number = attempt;
         HeartbeatRequest request = new HeartbeatRequest(
                 datacenter,
@@ -389,7 +393,8 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
                 .nextLong(Math.clamp(limit.toNanos(), 1, timings.interval().toNanos())));
     }
 
-    /** Returns the approximate number of agents in the datacenter, or 0 before the first response. */
+    /** Returns 0 before the first response. */
+    @Override
     public int members() {
         return members;
     }
@@ -403,6 +408,27 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         transport.onFailure().run();
         // During an outage only the heartbeats dial, so that their backoff protects the servers that return.
         throw server == null ? new RpcException(NO_SERVERS) : new TryAgainException(NO_SERVERS);
+    }
+
+    @Override
+    public @Nullable ServerAddress current() {
+        return unreachable ? null : current;
+    }
+
+    @Override
+    public boolean isLoadBalancer(ServerAddress server) {
+        return !learned.contains(server.address());
+    }
+
+    @Override
+    public void reconnect(ServerAddress server) {
+        disconnect(server);
+        executor.execute(() -> {
+            // Other attempts must be left to fail, or the sender would never try or resolve another address.
+            if (isHeld && inFlight.containsKey(server.address())) {
+                send(server, false);
+            }
+        });
     }
 
     @Override

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
-import dev.praetor.consensus.Leadership;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.wire.Codec;
+import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ForwardedReadsTest {
+class LeaderCallsTest {
 
     @Test
     void electionReroutesReadsFromAFrozenLeaderButNotWrites() {
@@ -40,28 +42,49 @@ class ForwardedReadsTest {
                     .toList();
             TestServer.Call<Boolean> write = followers.getLast().start(KvMethods.APPLY, set);
             cluster.consensus.isolate(List.of(TestCluster.id(0)));
-            leader.advance(Duration.ofSeconds(5));
+            leader.advance(Duration.ofSeconds(2));
             followers.getFirst().put("k", "new");
 
             assertThat(reads)
                     .map(read -> read.value().entries().getFirst().value())
                     .containsExactly(Bytes.of("new"), Bytes.of("new"));
             assertThat(write.isDone()).isFalse();
+            leader.advance(Duration.ofSeconds(4));
+            assertThat(write.error()).contains("the former leader", "may or may not have been applied");
             assertThat(followers.getFirst().get("unsent").entries()).isNullOrEmpty();
         }
+    }
+
+    @Test
+    void everyBlockingQueryCanBeRepeatedWithAShorterWait() {
+        assertThat(AllMethods.list())
+                .filteredOn(method -> method.routing().options() != null)
+                .isNotEmpty()
+                .allSatisfy(LeaderCallsTest::assertWaitIsReplaced);
+    }
+
+    private static <Q> void assertWaitIsReplaced(Method<Q, ?> method) {
+        Codec<Q> codec = method.requestCodec();
+        Q original = CallBodies.withWait(codec.zero(), codec, Duration.ofMinutes(5));
+        Q repeated = CallBodies.withWait(original, codec, Duration.ofSeconds(3));
+
+        assertThat(method.routing().optionsOf(repeated).maxQueryTime())
+                .as(method.name())
+                .isEqualTo(Duration.ofSeconds(3));
+        assertThat(CallBodies.withWait(repeated, codec, Duration.ofMinutes(5))).isEqualTo(original);
     }
 
     @ParameterizedTest
     @CsvSource({"true, former", "false, next"})
     void formerLeaderCanStillAnswerAReadButNotFailIt(boolean answers, String expected) {
-        ForwardedReads reads = new ForwardedReads(Runnable::run);
+        WaitingCalls calls = new WaitingCalls(Runnable::run);
         AtomicBoolean cancelled = new AtomicBoolean();
         PendingReply<String> former = new PendingReply<>();
         PendingReply<String> next = new PendingReply<>(() -> cancelled.set(true));
         List<Outcome<String>> outcomes = new ArrayList<>();
-        reads.forward(() -> former, () -> next).whenDone(outcomes::add);
+        calls.add(new SentCall<>(former, false, true, () -> next), 0, _ -> {}).whenDone(outcomes::add);
 
-        reads.leadership(new Leadership(2, "next", false));
+        calls.move();
         former.complete(answers ? new Outcome.Success<>("former") : new Outcome.Failure<>(new RpcException("EOF")));
         next.succeed("next");
 

@@ -1,0 +1,14 @@
+package dev.praetor.agent.client;
+
+/** What a server has shown, from worst to best. */
+enum Condition {
+    SILENT,
+    /** It serves stale reads, but may have lost the leader. */
+    RESPONDS,
+    /** It is in contact with the leader, and can forward to it. */
+    USABLE;
+
+    boolean isBetterThan(Condition other) {
+        return compareTo(other) > 0;
+    }
+}

@@ -1,0 +1,82 @@
+package dev.praetor.agent.client;
+
+import dev.praetor.base.time.Backoff;
+import java.time.Duration;
+import java.util.function.IntSupplier;
+import java.util.random.RandomGenerator;
+
+/** The times of an agent's server checks, in nanoseconds. Pure, and owned by the caller's thread. */
+final class Pacing {
+
+    /** The shortest time after which a call or a probe counts as slow. */
+    static final Duration MIN_TIMEOUT = Duration.ofMillis(300);
+
+    private static final Duration MAX_TIMEOUT = Duration.ofSeconds(3);
+    private static final int ROUND_TRIPS = 4;
+
+    /** A switch within this time of the previous one doubles the timeout. */
+    private static final Duration SWITCH_WINDOW = Duration.ofSeconds(20);
+
+    private static final Duration MIN_JITTER = Duration.ofMillis(100);
+    private static final Duration JITTER_PER_MEMBER = Duration.ofMillis(1);
+
+    /** Leaves DNS the time to detect an outage before a resolver's timeout. */
+    private static final Duration MAX_JITTER = Duration.ofMillis(1500);
+
+    private static final Duration MIN_PROBE_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration MAX_PROBE_INTERVAL = Duration.ofSeconds(30);
+
+    /** Limits a datacenter to about 200 routine probes a second. */
+    private static final Duration PROBE_INTERVAL_PER_MEMBER = Duration.ofMillis(5);
+
+    private static final Backoff BETWEEN_ROUNDS = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
+
+    private final IntSupplier members;
+    private final RandomGenerator random;
+    private long roundTrip;
+    private int recentSwitches;
+    private long switchedAt;
+
+    /** @param members the approximate number of agents in the datacenter */
+    Pacing(IntSupplier members, RandomGenerator random) {
+        this.members = members;
+        this.random = random;
+    }
+
+    /** Returns the time after which a call or a probe counts as slow. */
+    long timeout(long now) {
+        Duration base = Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), ROUND_TRIPS * roundTrip));
+        return new Backoff(base, MAX_TIMEOUT).exact(switchesUntil(now)).toNanos();
+    }
+
+    private int switchesUntil(long now) {
+        return now - switchedAt < SWITCH_WINDOW.toNanos() ? recentSwitches : 0;
+    }
+
+    void switched(long now) {
+        recentSwitches = switchesUntil(now) + 1;
+        switchedAt = now;
+    }
+
+    /** Adds a sample. One long pause says little about the network, so it moves the estimate only slightly. */
+    void roundTrip(long nanos) {
+        roundTrip += (Math.min(nanos, 2 * roundTrip + MIN_TIMEOUT.toNanos()) - roundTrip) / 4;
+    }
+
+    long jitter() {
+        return random.nextLong(perMember(JITTER_PER_MEMBER, MIN_JITTER, MAX_JITTER));
+    }
+
+    /** Returns the time between routine probes of a server that has only parked calls. */
+    long probeInterval() {
+        return perMember(PROBE_INTERVAL_PER_MEMBER, MIN_PROBE_INTERVAL, MAX_PROBE_INTERVAL);
+    }
+
+    long pauseAfter(int failedRounds) {
+        return BETWEEN_ROUNDS.jitteredBelow(failedRounds, random).toNanos() + jitter();
+    }
+
+    private long perMember(Duration each, Duration min, Duration max) {
+        return Math.clamp(each.toNanos() * members.getAsInt(), min.toNanos(), max.toNanos());
+    }
+}

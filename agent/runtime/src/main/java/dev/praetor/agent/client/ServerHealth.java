@@ -1,0 +1,214 @@
+package dev.praetor.agent.client;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.SerialExecutor;
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.members.ServerChoice;
+import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.route.SentCall;
+import dev.praetor.server.route.ServerClient;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The owner of a client agent's server health. It watches every server that has waiting calls, and moves them when another
+ * server is better. The methods are thread-safe, and the decisions run on a serial executor.
+ */
+public final class ServerHealth implements ServerClient.Destination, ServerRebalancer.Servers, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger("agent.client");
+
+    /**
+     * The parts of the agent that the checks use.
+     *
+     * @param executor runs the calls that move
+     * @param onSwitch called when the agent leaves its current server
+     */
+    public record Context(Clock clock, Timers timers, Executor executor, RandomGenerator random, Runnable onSwitch) {}
+
+    private final ServerChoice servers;
+    private final ServerProbe probe;
+    private final Context context;
+    private final Pacing pacing;
+    private final long origin;
+    private final Executor serial = SerialExecutor.draining("server_health", Runnable::run);
+    private final Map<ServerAddress, WatchedServer> watched = new ConcurrentHashMap<>();
+    private volatile long provenAt;
+    private volatile boolean closed;
+
+    public ServerHealth(ServerChoice servers, ServerProbe probe, Context context) {
+        this.servers = servers;
+        this.probe = probe;
+        this.context = context;
+        pacing = new Pacing(servers::members, context.random());
+        origin = context.clock().nanoTime();
+    }
+
+    @Override
+    public ServerAddress server() {
+        return servers.server();
+    }
+
+    @Override
+    public long generation() {
+        return servers.generation();
+    }
+
+    @Override
+    public boolean isLoadBalancer(ServerAddress server) {
+        return servers.isLoadBalancer(server);
+    }
+
+    @Override
+    public void failed(ServerAddress server, String method, String reason) {
+        servers.failed(server, method, reason);
+    }
+
+    @Override
+    public void unavailable() {
+        servers.unavailable();
+    }
+
+    @Override
+    public <T> Reply<T> track(ServerAddress server, SentCall<T> call) {
+        return watch(server).track(call);
+    }
+
+    /** Returns whether any server responds, usually within a second or two. Never fails. */
+    public Reply<Boolean> anyResponds() {
+        ServerAddress current = servers.current();
+        return current == null ? Reply.of(false) : watch(current).anyResponds();
+    }
+
+    private WatchedServer watch(ServerAddress server) {
+        WatchedServer known = watched.get(server);
+        return known != null && !known.isSuperseded()
+                ? known
+                : watched.compute(
+                        server,
+                        (_, old) -> old != null && !old.isSuperseded()
+                                ? old
+                                : new WatchedServer(this, server, generation(), pacing, context.executor()));
+    }
+
+    @Override
+    public List<ServerAddress> shuffled() {
+        return servers.shuffled();
+    }
+
+    /** Rebalances, unless the server has lost the leader. */
+    @Override
+    public void prefer(ServerAddress server) {
+        if (!server.equals(servers.current())) {
+            probe.examine(server, true, (shown, _) -> {
+                if (shown == Condition.USABLE) {
+                    servers.prefer(server);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void noneResponded() {
+        servers.noneResponded();
+    }
+
+    /** Stops the checks. The calls are left to their connections. */
+    @Override
+    public void close() {
+        closed = true;
+    }
+
+    long now() {
+        return context.clock().nanoTime() - origin;
+    }
+
+    /** Notes a response from the leader through any server, and returns its time. */
+    long proven() {
+        long now = now();
+        provenAt = now;
+        return now;
+    }
+
+    long provenAt() {
+        return provenAt;
+    }
+
+    void execute(Runnable task) {
+        if (!closed) {
+            serial.execute(task);
+        }
+    }
+
+    Timers.Timeout schedule(Duration delay, Runnable task) {
+        return context.timers().schedule(delay, task);
+    }
+
+    /** Returns the servers that could take over, starting with the current one. Call on the serial executor. */
+    List<ServerAddress> candidatesFor(WatchedServer suspect) {
+        ServerAddress current = servers.current();
+        if (current == null) {
+            return List.of();
+        }
+        if (isCurrent(suspect) && isLoadBalancer(current)) {
+            servers.reconnect(current);
+            suspect.reconnected();
+            // A handshake costs as much as a switch, even if it leads to no better server.
+            pacing.switched(now());
+        }
+        Set<ServerAddress> ordered = new LinkedHashSet<>(List.of(current));
+        ordered.addAll(servers.alternatives());
+        if (!suspect.isSuperseded()) {
+            ordered.remove(suspect.server());
+        }
+        return List.copyOf(ordered);
+    }
+
+    private boolean isCurrent(WatchedServer server) {
+        return !server.isSuperseded() && server.server().equals(servers.current());
+    }
+
+    /**
+     * Sends new calls to a better server. Call on the serial executor.
+     *
+     * @param reconnected whether the suspect was current until its own search replaced its connection
+     */
+    void replace(WatchedServer suspect, ServerAddress better, boolean reconnected) {
+        boolean wasCurrent = isCurrent(suspect);
+        servers.prefer(better);
+        if (!better.equals(suspect.server())) {
+            servers.avoid(suspect.server());
+        }
+        if (wasCurrent) {
+            pacing.switched(now());
+        }
+        if (wasCurrent || reconnected) {
+            context.onSwitch().run();
+            LOG.atWarn()
+                    .addKeyValue("from", suspect.server().hostAndPort())
+                    .addKeyValue("to", better.hostAndPort())
+                    .log("switching to another server, because this one does not respond or has lost the leader");
+        }
+    }
+
+    /** Forgets a server that has no waiting calls, unless it is the current one. */
+    void idle(WatchedServer server) {
+        if (!isCurrent(server)) {
+            watched.remove(server.server(), server);
+        }
+    }
+
+    ServerProbe probe() {
+        return probe;
+    }
+}

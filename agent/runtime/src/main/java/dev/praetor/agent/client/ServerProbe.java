@@ -1,0 +1,131 @@
+package dev.praetor.agent.client;
+
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.QueryMeta;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.QueryOptionsCodec;
+import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.model.request.ServiceSpecificRequest;
+import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.HealthMethods;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.StatusMethods;
+import dev.praetor.protocol.settings.QueryTimes;
+import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.FailFastRouter;
+import dev.praetor.server.route.ServerClient;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the cheapest requests to one particular server, without retrying on others. Consul's servers support them too, and
+ * they need no token. A reply fails within a few {@link #TIMEOUT}s if there is no response. Thread-safe.
+ */
+public final class ServerProbe {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Longer than a Consul follower waits for its leader before it starts an election. */
+    private static final Duration MAX_LAG = Duration.ofSeconds(10);
+
+    private static final CallTimes TIMES = new CallTimes(() -> TIMEOUT, TIMEOUT, QueryTimes.DEFAULT);
+
+    private final CallClient connections;
+    private final String datacenter;
+    private final Clock clock;
+
+    public ServerProbe(CallClient connections, String datacenter, Clock clock) {
+        this.connections = connections;
+        this.datacenter = datacenter;
+        this.clock = clock;
+    }
+
+    /** Gets the results of {@link #examine}. */
+    @FunctionalInterface
+    interface Listener {
+
+        /** {@code lags} is whether the server reports an outdated state, or {@code null} if this step does not tell. */
+        void showed(Condition condition, @Nullable Boolean lags);
+    }
+
+    /**
+     * Reports {@code SILENT} if the server does not respond. Otherwise reports {@code RESPONDS}, and later {@code USABLE} if
+     * it is.
+     *
+     * @param full whether to read from the server and through it, even if it knows a leader. Asking for the leader is
+     *     cheaper, and exempt from rate limits
+     */
+    void examine(ServerAddress server, boolean full, Listener listener) {
+        if (full) {
+            examineFully(server, listener);
+            return;
+        }
+        DCSpecificRequest request =
+                new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", QueryOptionsCodec.ZERO);
+        call(server, StatusMethods.LEADER, request).whenDone(outcome -> {
+            if (outcome instanceof Outcome.Success<String>(String leader) && !leader.isEmpty()) {
+                listener.showed(Condition.RESPONDS, null);
+                listener.showed(Condition.USABLE, null);
+            } else {
+                examineFully(server, listener);
+            }
+        });
+    }
+
+    private void examineFully(ServerAddress server, Listener listener) {
+        read(server, true).whenDone(outcome -> {
+            if (!isResponse(outcome)) {
+                listener.showed(Condition.SILENT, null);
+                return;
+            }
+            // During an election, the contact is old too. The read through the leader then shows when that has ended.
+            boolean lags = outcome instanceof Outcome.Success<QueryMeta>(QueryMeta meta)
+                    && meta.knownLeader()
+                    && meta.lastContact().compareTo(MAX_LAG) > 0;
+            listener.showed(Condition.RESPONDS, lags);
+            if (!lags) {
+                read(server, false).whenDone(forwarded -> {
+                    if (isResponse(forwarded)) {
+                        listener.showed(Condition.USABLE, null);
+                    }
+                });
+            }
+        });
+    }
+
+    /** A rejection counts, so an agent never leaves a server because of a rate limit. */
+    private static boolean isResponse(Outcome<?> outcome) {
+        return !(outcome instanceof Outcome.Failure<?>(Throwable cause) && isUnanswered(cause));
+    }
+
+    /** Returns the metadata of a read that the server serves itself if it is {@code stale}, and otherwise forwards. */
+    public Reply<QueryMeta> read(ServerAddress server, boolean stale) {
+        // The instances do not matter, so the service need not exist.
+        ServiceSpecificRequest request = new ServiceSpecificRequestBuilder()
+                .datacenter(datacenter)
+                .serviceName("praetor-probe")
+                .options(new QueryOptionsBuilder().allowStale(stale).build())
+                .build();
+        return call(server, HealthMethods.SERVICE_NODES, request).map(response -> response.meta());
+    }
+
+    private <Q, R> Reply<R> call(ServerAddress server, Method<Q, R> method, Q request) {
+        return new FailFastRouter(new ServerClient(connections, () -> server, TIMES, clock))
+                .call(method, request, Caller.SELF)
+                .map(RpcResponse::value);
+    }
+
+    /** Returns whether a read may have failed because no server could serve it. Other errors are responses. */
+    public static boolean isUnanswered(Throwable cause) {
+        ErrorCode code = ErrorCode.of(cause);
+        return code == ErrorCode.OTHER || code == ErrorCode.NO_LEADER;
+    }
+}

@@ -1,0 +1,273 @@
+package dev.praetor.agent.client;
+
+import dev.praetor.rpc.ServerAddress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when to probe one server, and when to leave it. The package's design note explains the states. Pure, and owned by
+ * the caller's thread. Times are nanoseconds from any origin in the past. Call {@link #advance} after every other method.
+ */
+final class ServerWatch {
+
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** How long a server that responds may be without a leader before the others are probed. */
+    private static final Duration ELECTION = Duration.ofMillis(2500);
+
+    /** How long a search waits for one server before it also probes the next. */
+    private static final Duration STAGGER = Duration.ofMillis(200);
+
+    /** How long a search waits after its last probe. */
+    private static final Duration LAST_WAIT = Duration.ofMillis(700);
+
+    /**
+     * How long calls that cannot move wait for a silent server. One that responds gets twice as long, because it usually
+     * rejects them after its hold timeout, and they can then be retried.
+     */
+    static final Duration GONE = Duration.ofSeconds(7);
+
+    /** Responses do not show that a server lags, so a full probe is due after this many routine intervals. */
+    private static final int INTERVALS_PER_FULL_PROBE = 10;
+
+    enum State {
+        TRUSTED,
+        PROBING,
+        SEARCHING,
+        LEAVING,
+        DISTRUSTED
+    }
+
+    /** What the watch asks for. No method may call the watch back before it returns. */
+    interface Actions {
+
+        /**
+         * Probes the watched server. A probe that is not {@code full} only asks whether it knows a leader.
+         *
+         * @return false if no probe can reach the server
+         */
+        boolean probeOwn(long round, boolean full);
+
+        /** Returns the other servers, in the order in which to probe them. */
+        List<ServerAddress> candidates();
+
+        void probe(ServerAddress candidate, long round);
+
+        /** Moves the waiting calls. If the server is {@code gone}, those that cannot move fail. */
+        void leaveFor(ServerAddress better, boolean gone);
+
+        /** Reports that a server has responded in this round, or that the round has ended without a response. */
+        void reached(boolean any);
+    }
+
+    /**
+     * The watched server's calls.
+     *
+     * @param any whether any call waits
+     * @param oldestPrompt when the oldest call that should return promptly was sent
+     * @param provenAt when a response last came from the leader through this server
+     */
+    record Calls(boolean any, OptionalLong oldestPrompt, long provenAt) {}
+
+    private final Pacing pacing;
+    private final Actions actions;
+    private final Queue<ServerAddress> candidates = new ArrayDeque<>();
+
+    private State state = State.TRUSTED;
+    private long trustedAt;
+    private long fullProbeAt;
+    private boolean lags;
+    private int failedRounds;
+    private long suspectedAt;
+
+    /** The end of the current state, except {@code TRUSTED}. */
+    private long dueAt;
+
+    private long round;
+    private long roundStart;
+    private long lastProbeAt;
+    private int openProbes;
+    private Condition own = Condition.SILENT;
+    private Condition best = Condition.SILENT;
+    private @Nullable ServerAddress bestServer;
+
+    ServerWatch(Pacing pacing, Actions actions, long now) {
+        this.pacing = pacing;
+        this.actions = actions;
+        trustedAt = now;
+        fullProbeAt = now;
+    }
+
+    State state() {
+        return state;
+    }
+
+    /** Takes the steps that are due, and returns the time of the next. */
+    long advance(Calls calls, long now) {
+        while (true) {
+            long next = switch (state) {
+                case TRUSTED -> calls.any() ? Math.min(slowAt(calls, now), routineAt(calls)) : NEVER;
+                case DISTRUSTED -> calls.any() ? dueAt : NEVER;
+                case PROBING, SEARCHING, LEAVING -> dueAt;
+            };
+            if (next > now) {
+                return next;
+            }
+            switch (state) {
+                case TRUSTED -> probeTrusted(calls, now);
+                case DISTRUSTED -> startRound(true, 2 * pacing.timeout(now), now);
+                case PROBING -> startSearch(now);
+                case SEARCHING -> probeNext(now);
+                case LEAVING -> leave(calls, now);
+            }
+        }
+    }
+
+    private long slowAt(Calls calls, long now) {
+        if (calls.oldestPrompt().isEmpty()) {
+            return NEVER;
+        }
+        long since = Math.max(calls.oldestPrompt().getAsLong(), Math.max(trustedAt, calls.provenAt()));
+        // A call that is merely expensive must not cause a constant stream of probes.
+        long pause = Math.min((since - calls.oldestPrompt().getAsLong()) / 4, ELECTION.toNanos());
+        return since + Math.max(pacing.timeout(now), pause);
+    }
+
+    private long routineAt(Calls calls) {
+        return Math.min(Math.max(trustedAt, calls.provenAt()) + pacing.probeInterval(), fullProbeDueAt());
+    }
+
+    private long fullProbeDueAt() {
+        return Math.max(fullProbeAt + INTERVALS_PER_FULL_PROBE * pacing.probeInterval(), trustedAt + 1);
+    }
+
+    /** A slow call has already waited for one timeout, so the silence lasts for two either way. */
+    private void probeTrusted(Calls calls, long now) {
+        boolean slow = slowAt(calls, now) <= now;
+        startRound(slow || fullProbeDueAt() <= now, (slow ? 1 : 2) * pacing.timeout(now), now);
+    }
+
+    /** Makes sure that {@link Actions#reached} is called soon. */
+    void check(long now) {
+        if (state == State.TRUSTED || state == State.DISTRUSTED) {
+            startRound(true, pacing.timeout(now), now);
+        } else if (anyResponded()) {
+            actions.reached(true);
+        }
+    }
+
+    private void startRound(boolean full, long timeout, long now) {
+        suspectedAt = state == State.TRUSTED ? now : suspectedAt;
+        fullProbeAt = full ? now : fullProbeAt;
+        Condition last = state == State.TRUSTED ? Condition.RESPONDS : own;
+        state = State.PROBING;
+        round++;
+        roundStart = now;
+        lastProbeAt = now;
+        openProbes = 1;
+        own = Condition.SILENT;
+        best = Condition.SILENT;
+        bestServer = null;
+        dueAt = now + timeout + pacing.jitter();
+        if (!actions.probeOwn(round, full)) {
+            // If it counted as silent, calls would move from one leaderless server to the next, and never fail.
+            own = last;
+        }
+    }
+
+    private void startSearch(long now) {
+        state = State.SEARCHING;
+        candidates.clear();
+        candidates.addAll(actions.candidates());
+        dueAt = candidates.isEmpty() ? searchEnd(now) : now;
+    }
+
+    private long searchEnd(long now) {
+        return openProbes == 0 ? now : lastProbeAt + LAST_WAIT.toNanos();
+    }
+
+    private void probeNext(long now) {
+        ServerAddress candidate = candidates.poll();
+        if (candidate == null) {
+            actions.reached(anyResponded());
+            distrust(now);
+            return;
+        }
+        openProbes++;
+        lastProbeAt = now;
+        dueAt = candidates.isEmpty() ? searchEnd(now) : now + STAGGER.toNanos();
+        actions.probe(candidate, round);
+    }
+
+    private boolean anyResponded() {
+        return own != Condition.SILENT || best != Condition.SILENT;
+    }
+
+    private void leave(Calls calls, long now) {
+        if (bestServer != null && best.isBetterThan(own)) {
+            long since = Math.max(suspectedAt, calls.oldestPrompt().orElse(now));
+            actions.leaveFor(bestServer, now - since >= GONE.toNanos() * (own == Condition.SILENT ? 1 : 2));
+        }
+        distrust(now);
+    }
+
+    private void distrust(long now) {
+        state = State.DISTRUSTED;
+        dueAt = now + pacing.pauseAfter(++failedRounds);
+    }
+
+    /** Records whether the watched server reports that its state is behind the leader's. */
+    void lags(boolean lagging) {
+        lags = lagging;
+    }
+
+    /** Records a response of the watched server, to a probe or to any call. */
+    void ownResponded(Condition shown, long now) {
+        if (state == State.TRUSTED) {
+            return;
+        }
+        actions.reached(true);
+        if (shown == Condition.USABLE && !lags) {
+            state = State.TRUSTED;
+            trustedAt = now;
+            failedRounds = 0;
+        } else if (own == Condition.SILENT) {
+            own = Condition.RESPONDS;
+            if (state == State.PROBING) {
+                dueAt = Math.max(dueAt, roundStart + ELECTION.toNanos() + pacing.jitter());
+            }
+        }
+    }
+
+    /** Records a candidate's response. It still counts during the pause after its round, since a dial may be slow. */
+    void otherResponded(ServerAddress candidate, Condition shown, long probeRound, long now) {
+        if (probeRound != round || state == State.TRUSTED || !shown.isBetterThan(best)) {
+            return;
+        }
+        actions.reached(true);
+        best = shown;
+        bestServer = candidate;
+        if (best.isBetterThan(own) && state != State.LEAVING) {
+            state = State.LEAVING;
+            // After an election, all servers become usable at about the same time.
+            dueAt = own == Condition.SILENT ? now : now + pacing.timeout(now) + pacing.jitter();
+        }
+    }
+
+    /** Records that a probe has ended without any response, as when its connection is refused. */
+    void probeFailed(long probeRound, long now) {
+        if (probeRound != round) {
+            return;
+        }
+        openProbes--;
+        if (state == State.PROBING && own == Condition.SILENT) {
+            dueAt = Math.min(dueAt, now + pacing.jitter());
+        } else if (state == State.SEARCHING) {
+            dueAt = candidates.isEmpty() ? searchEnd(now) : now;
+        }
+    }
+}

@@ -1,0 +1,54 @@
+/**
+ * How a client agent reaches its servers: which one gets its calls, and what happens when that server goes bad.
+ *
+ * <h2>The problem</h2>
+ *
+ * A crashed server closes its connections, so calls fail and are retried at once. A frozen, partitioned or leaderless
+ * server keeps them open. Its calls would wait for the 40 seconds of the keepalive, which outlasts most sessions. But a
+ * slow call does not prove that its server is bad: the call may be expensive, or the whole cluster may be busy or in an
+ * election. If every agent then switched, the new connections and repeated calls would cause the outage.
+ *
+ * <h2>The rule</h2>
+ *
+ * An agent leaves a server only for one that is <em>demonstrably better at the same time</em>. A server is {@code
+ * SILENT}, {@code RESPONDS} (it serves stale reads), or {@code USABLE} (it is in contact with the leader, and can forward
+ * to it). Ordinary responses count as evidence, so a busy agent rarely probes, and never leaves a slow server that still
+ * makes progress.
+ *
+ * <p>{@link dev.praetor.agent.client.ServerHealth} applies the rule for all users: RPCs, token lookups, DNS, streams and
+ * heartbeats. It keeps a {@code ServerWatch} for each server that has waiting calls, not only for the current one, because
+ * blocking queries and streams outlive a change of server.
+ *
+ * <pre>
+ * TRUSTED     a call is slow, or a routine probe is due    -> PROBING     probe this server
+ * PROBING     it is not usable in time                     -> SEARCHING   probe the others, one after another
+ * SEARCHING   another one is better                        -> LEAVING     give this server a last chance, unless it is silent
+ * SEARCHING   none is better                               -> DISTRUSTED  pause
+ * LEAVING     the last chance has passed                   -> DISTRUSTED  switch, and move the waiting calls
+ * DISTRUSTED  the pause has ended, and calls still wait    -> PROBING
+ * any state   this server proves usable                    -> TRUSTED
+ * </pre>
+ *
+ * A call that must not be repeated stays with its server, which may only be pausing. It fails once it has waited for
+ * seven seconds of silence and another server is better.
+ *
+ * <p>Behind a load balancer, a search opens a new connection, which <em>supersedes</em> the old one. No probe reaches a
+ * superseded connection, so it keeps its last condition. Streams have a connection of their own, which may lead to yet
+ * another server, so {@code ServerStreams} gives it a short keepalive.
+ *
+ * <h2>Why it causes no stampede</h2>
+ *
+ * {@code Pacing} holds the times. A search starts after at least 600 ms of silence, so a shorter pause moves nobody. If the
+ * server responds but has no leader, the search waits for as long as an election usually takes. All waits grow with the
+ * round-trip time and after each switch, and their jitter grows with the size of the datacenter. Afterward, {@code
+ * ServerRebalancer} spreads the agents out again.
+ *
+ * <h2>What does not work</h2>
+ *
+ * Short timeouts turn overload into retries, and cannot apply to blocking queries. Gossip takes several seconds, and knows
+ * neither whether RPCs get through nor whether a server has a leader.
+ */
+@NullMarked
+package dev.praetor.agent.client;
+
+import org.jspecify.annotations.NullMarked;
