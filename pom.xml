@@ -43,6 +43,7 @@
     <module>grpc/services</module>
     <module>mesh</module>
     <module>ui</module>
+    <module>agent/client</module>
     <module>agent/cloud</module>
     <module>agent/config</module>
     <module>agent/local</module>

@@ -18,7 +18,7 @@
     <!-- Only for the simulated agents in the `agents` package. -->
     <dependency>
       <groupId>dev.praetor</groupId>
-      <artifactId>praetor-server</artifactId>
+      <artifactId>praetor-agent-client</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- Only for the benchmarks in the `library` package. -->

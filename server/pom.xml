@@ -95,6 +95,26 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests of agent/client run a client agent's routing and heartbeats against these in-memory servers. -->
+            <id>fixtures</id>
+            <phase>package</phase>
+            <configuration>
+              <includes>
+                <include>dev/praetor/server/*.class</include>
+              </includes>
+              <excludes>
+                <exclude>**/*Test.class</exclude>
+                <exclude>**/*Test$*.class</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -45,6 +45,11 @@
     </dependency>
     <dependency>
       <groupId>dev.praetor</groupId>
+      <artifactId>praetor-agent-client</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.praetor</groupId>
       <artifactId>praetor-codec-processor</artifactId>
       <scope>provided</scope>
       <optional>true</optional>

@@ -33,7 +33,7 @@ public final class FakeGossip {
     private long clock;
 
     /** Joins a server and returns its view of the pools. */
-    Pools join(ServerSettings settings) {
+    public Pools join(ServerSettings settings) {
         Pools standalone = ServerTags.standalone(settings);
         Member self = standalone.lan().self();
         PoolHub hub = new PoolHub();

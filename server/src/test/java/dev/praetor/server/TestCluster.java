@@ -84,7 +84,7 @@ public final class TestCluster implements AutoCloseable {
         return 8300 + (id.equals(TestServer.ID) ? 0 : Integer.parseInt(id));
     }
 
-    ServerLinks links() {
+    public ServerLinks links() {
         return new ServerLinks(
                 calls,
                 server -> {

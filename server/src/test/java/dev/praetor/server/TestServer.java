@@ -106,7 +106,7 @@ public final class TestServer implements AutoCloseable {
         return closed;
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
@@ -157,7 +157,7 @@ public final class TestServer implements AutoCloseable {
         private final Reply<RpcResponse<R>> reply;
         private final List<Outcome<RpcResponse<R>>> outcomes = new ArrayList<>();
 
-        Call(Reply<RpcResponse<R>> reply) {
+        public Call(Reply<RpcResponse<R>> reply) {
             this.reply = reply;
             reply.whenDone(outcomes::add);
         }

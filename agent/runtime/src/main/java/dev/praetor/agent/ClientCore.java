@@ -1,8 +1,13 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
+import dev.praetor.agent.client.ClientRouter;
+import dev.praetor.agent.client.FailFastRouter;
+import dev.praetor.agent.client.ServerChoice;
 import dev.praetor.agent.client.ServerHealth;
 import dev.praetor.agent.client.ServerProbe;
+import dev.praetor.agent.client.ServerSelector;
+import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.config.RuntimeConfig;
@@ -33,13 +38,8 @@ import dev.praetor.rpc.client.SnapshotDialer;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.remote.AclCalls;
 import dev.praetor.server.auth.remote.RemoteTokenResolver;
-import dev.praetor.server.heartbeat.client.HeartbeatSender;
-import dev.praetor.server.members.ServerChoice;
 import dev.praetor.server.members.ServerRebalancer;
-import dev.praetor.server.members.ServerSelector;
 import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.ClientRouter;
-import dev.praetor.server.route.FailFastRouter;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.route.ServerClient;

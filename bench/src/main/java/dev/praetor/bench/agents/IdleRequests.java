@@ -2,6 +2,7 @@ package dev.praetor.bench.agents;
 
 import static dev.praetor.bench.agents.SimulatedAgent.DATACENTER;
 
+import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
@@ -17,7 +18,6 @@ import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ClusterCaMethods;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.server.heartbeat.client.HeartbeatSender;
 import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;

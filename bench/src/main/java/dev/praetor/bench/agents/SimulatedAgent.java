@@ -1,5 +1,6 @@
 package dev.praetor.bench.agents;
 
+import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -10,7 +11,6 @@ import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
-import dev.praetor.server.heartbeat.client.HeartbeatSender;
 import dev.praetor.server.members.HeartbeatMembers;
 import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.PeerClient;

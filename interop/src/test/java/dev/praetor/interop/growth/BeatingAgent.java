@@ -3,6 +3,7 @@ package dev.praetor.interop.growth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.time.Time;
 import dev.praetor.interop.agent.DefaultDenyAgents;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
@@ -12,7 +13,6 @@ import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
-import dev.praetor.server.heartbeat.client.HeartbeatSender;
 import dev.praetor.server.members.HeartbeatMembers;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,7 @@
 package dev.praetor.agent.cluster;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
@@ -17,7 +18,6 @@ import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
-import dev.praetor.server.heartbeat.client.HeartbeatSender;
 import dev.praetor.server.members.HeartbeatMembers;
 import dev.praetor.server.members.ServerMember;
 import java.net.InetSocketAddress;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -18,7 +19,6 @@ import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatResponseBuilder;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.heartbeat.client.HeartbeatSender;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

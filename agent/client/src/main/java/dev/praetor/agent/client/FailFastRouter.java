@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.agent.client;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.Caller;
@@ -7,6 +7,7 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.route.ServerClient;
 
 /**
  * A client agent's router for requests that have a fallback if no server responds. It tries two servers, whereas

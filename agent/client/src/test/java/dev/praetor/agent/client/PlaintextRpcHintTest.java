@@ -1,4 +1,4 @@
-package dev.praetor.server.members;
+package dev.praetor.agent.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

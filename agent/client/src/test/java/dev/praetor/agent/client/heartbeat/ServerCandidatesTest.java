@@ -1,4 +1,4 @@
-package dev.praetor.server.heartbeat.client;
+package dev.praetor.agent.client.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

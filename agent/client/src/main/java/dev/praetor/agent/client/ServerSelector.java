@@ -1,8 +1,10 @@
-package dev.praetor.server.members;
+package dev.praetor.agent.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.members.LanServers;
+import dev.praetor.server.members.ServerMember;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.praetor.server.members;
+package dev.praetor.agent.client;
 
 import dev.praetor.rpc.ServerAddress;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package dev.praetor.agent.client;
 
+import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
@@ -25,14 +26,10 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.client.Dialer;
-import dev.praetor.server.heartbeat.client.HeartbeatSender;
 import dev.praetor.server.members.LanServers;
-import dev.praetor.server.members.ServerChoice;
 import dev.praetor.server.members.ServerMember;
-import dev.praetor.server.members.ServerSelector;
 import dev.praetor.server.route.CallBodies;
 import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.ClientRouter;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.ServerClient;
 import java.net.InetSocketAddress;

@@ -5,7 +5,6 @@ import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.members.ServerChoice;
 import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.SentCall;
 import dev.praetor.server.route.ServerClient;

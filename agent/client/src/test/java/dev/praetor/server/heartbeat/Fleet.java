@@ -1,5 +1,6 @@
 package dev.praetor.server.heartbeat;
 
+import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -21,7 +22,6 @@ import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
-import dev.praetor.server.heartbeat.client.HeartbeatSender;
 import dev.praetor.state.catalog.CatalogReads;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.praetor.server.heartbeat.client;
+package dev.praetor.agent.client.heartbeat;
 
 import dev.praetor.model.heartbeat.HeartbeatTimings;
 import java.net.InetSocketAddress;

@@ -1,10 +1,12 @@
-package dev.praetor.server.route;
+package dev.praetor.agent.client;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.route.LeaderHold;
+import dev.praetor.server.route.ServerClient;
 
 /**
  * A client agent's router, which sends every RPC to a server. An RPC that failed without side effects is retried,

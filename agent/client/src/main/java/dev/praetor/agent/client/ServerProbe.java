@@ -20,7 +20,6 @@ import dev.praetor.protocol.settings.QueryTimes;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.FailFastRouter;
 import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

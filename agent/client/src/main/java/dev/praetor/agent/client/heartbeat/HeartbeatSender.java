@@ -1,5 +1,6 @@
-package dev.praetor.server.heartbeat.client;
+package dev.praetor.agent.client.heartbeat;
 
+import dev.praetor.agent.client.ServerChoice;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.SerialExecutor;
@@ -21,7 +22,6 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.members.ServerChoice;
 import dev.praetor.server.route.PeerClient;
 import java.net.InetSocketAddress;
 import java.time.Duration;

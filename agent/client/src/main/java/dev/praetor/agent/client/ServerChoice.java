@@ -1,6 +1,7 @@
-package dev.praetor.server.members;
+package dev.praetor.agent.client;
 
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.ServerClient;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

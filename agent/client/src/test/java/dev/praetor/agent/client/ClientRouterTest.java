@@ -1,4 +1,4 @@
-package dev.praetor.server;
+package dev.praetor.agent.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,12 +20,11 @@ import dev.praetor.protocol.settings.QueryTimes;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestServer;
 import dev.praetor.server.members.LanServers;
-import dev.praetor.server.members.ServerSelector;
 import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.ClientRouter;
-import dev.praetor.server.route.FailFastRouter;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
