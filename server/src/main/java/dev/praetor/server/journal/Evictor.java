@@ -41,17 +41,20 @@ final class Evictor {
     }
 
     /**
-     * Blocks.
+     * Returns whether it stopped at the limit on steps, so that there may be more to evict. Blocks.
      *
      * @throws StoreException if the store fails
      */
     @SuppressWarnings("ReferenceEquality") // stores have identity
-    void run(SegmentStore store) {
-        for (int step = 0; step < MAX_STEPS && journal.store() == store; step++) {
+    boolean run(SegmentStore store) {
+        for (int step = 0; step < MAX_STEPS; step++) {
+            if (journal.store() != store) {
+                return false;
+            }
             SectionLog log = journal.keys();
             measure(store, log);
             if (log.bytes() <= settings.maxBytes()) {
-                return;
+                return false;
             }
             EvictionPlan plan = EvictionPlan.next(log, usage, settings.maxBytes(), settings.maxAge());
             if (plan == null) {
@@ -60,6 +63,7 @@ final class Evictor {
                 new SegmentRewrite(journal, store, log, plan).run();
             }
         }
+        return true;
     }
 
     /** Starts when the section is half full, so that little is left to read when it overflows. */

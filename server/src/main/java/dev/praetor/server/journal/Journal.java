@@ -365,9 +365,9 @@ public final class Journal implements CommitListener {
         progressNanos = clock.nanoTime();
     }
 
-    /** Whether the disk has room for more of a section's older records. */
+    /** Whether there is room for more of a section's older records. */
     synchronized boolean acceptsCopy(Section section) {
-        return !writer().lowDisk || writer().manifest.section(section).bytes() < JournalWriter.MIN_BYTES;
+        return writer().acceptsCopy(section);
     }
 
     /** Called once Raft has started. The listener must not block. */

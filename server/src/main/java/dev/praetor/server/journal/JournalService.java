@@ -118,7 +118,9 @@ public final class JournalService implements AutoCloseable {
         }
         rounds.execute(() -> {
             queued.set(false);
-            maintenance.run();
+            if (maintenance.run()) {
+                requestRound();
+            }
             if (!closed) {
                 Objects.requireNonNull(copier).run();
             }

@@ -24,6 +24,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +42,7 @@ final class JournalWriter {
     final Manifest manifest;
 
     /** Dropped segments whose records may still be in the store's files. */
-    final List<Integer> unpurged = new ArrayList<>();
+    private final SortedSet<Integer> unpurged = new TreeSet<>();
 
     private final long maxBytes;
 
@@ -338,11 +340,32 @@ final class JournalWriter {
         unpurged.add(segment);
     }
 
+    /**
+     * Returns the ranges of dropped segments to purge. There is at most one more than there are listed segments, however
+     * many were dropped.
+     *
+     * @param all includes those that were dropped before the store was opened
+     */
+    List<Manifest.IdRange> takeUnpurged(boolean all) {
+        List<Manifest.IdRange> ranges = manifest.unlisted().stream()
+                .filter(range ->
+                        all || !unpurged.subSet(range.first(), range.last() + 1).isEmpty())
+                .toList();
+        unpurged.clear();
+        return ranges;
+    }
+
     /** Starts over after a gap that ends at an index. The older records are dropped, because holes are not allowed. */
     void restart(@Unsigned long index, long nowMillis) {
         manifest.restart(index, nowMillis).forEach(segment -> drop(segment.id()));
         lastRecord = index;
         store.save(manifest);
+    }
+
+    /** Whether a section can take a page from a peer now. Half of the slack is left for new records. */
+    boolean acceptsCopy(Section section) {
+        long bytes = manifest.section(section).bytes();
+        return (!lowDisk || bytes < MIN_BYTES) && bytes - slack / 2 <= maxBytes;
     }
 
     /** Adds a page of older records from a peer. It must continue where the section's records begin. */
@@ -359,7 +382,8 @@ final class JournalWriter {
                 .map(each ->
                         each.through() <= log.floor ? each : new EvictedKey(each.key(), log.floor, log.floorMillis))
                 .toList());
-        long room = maxBytes - log.bytes();
+        // The oldest records arrive last, and must not be crowded out by those that the evictor has yet to remove.
+        long room = maxBytes - log.bytes() + (section == Section.KEYS ? slack : 0);
         List<HistoryRecord> accepted = new ArrayList<>();
         HistoryRecord oldest = null;
         for (HistoryRecord record : newestFirst) {
@@ -374,11 +398,15 @@ final class JournalWriter {
             }
         }
         int start = 0;
+        long runBytes = 0;
         for (int end = 1; end <= accepted.size(); end++) {
+            runBytes += accepted.get(end - 1).size();
             if (end == accepted.size()
+                    || runBytes >= maxBytes / SEGMENTS
                     || accepted.get(end).millis() > accepted.get(end - 1).millis()) {
                 insert(log, accepted.subList(start, end).reversed());
                 start = end;
+                runBytes = 0;
             }
         }
         if (oldest != null) {

@@ -36,6 +36,10 @@ final class Maintenance {
     @GuardedBy("this")
     private boolean verified;
 
+    /** Whether the segments that were dropped before the start have been purged. */
+    @GuardedBy("this")
+    private boolean purgedAll;
+
     @GuardedBy("this")
     private boolean stopped;
 
@@ -47,38 +51,32 @@ final class Maintenance {
         evictor = new Evictor(journal, settings);
     }
 
-    /** Runs one round. Blocks. */
-    synchronized void run() {
+    /** Runs one round, and returns whether another should follow at once. Blocks. */
+    synchronized boolean run() {
         if (stopped) {
-            return;
+            return false;
         }
         if (directory != null) {
             manageDisk(directory);
         }
         SegmentStore store = journal.store();
         try {
-            evictor.run(store);
+            boolean unfinished = evictor.run(store);
             if (!verified) {
                 verified = true;
                 store.verify();
             }
             expire();
-            erase(store);
-            List<Integer> dropped = new ArrayList<>();
-            journal.update(writer -> {
-                dropped.addAll(writer.unpurged);
-                writer.unpurged.clear();
-            });
-            for (int segment : dropped) {
-                // A purge is slow, and the slack for eviction is limited.
-                evictor.run(store);
-                store.purge(segment);
-            }
+            List<Manifest.KeyRule> erasures = erase(store);
+            purge(store, !erasures.isEmpty());
+            forget(store, erasures);
+            return unfinished;
         } catch (StoreException failure) {
             journal.failed(store, failure);
         } catch (HistoryException storeFailed) {
             // The view has reported the failure, which schedules another round.
         }
+        return false;
     }
 
     /** Returns a sample of the keys in the journal. Does not wait for the current round. */
@@ -136,21 +134,48 @@ final class Maintenance {
         }
     }
 
-    /** Readers already hide erased values. This removes them from the store, including from expired records. */
-    private void erase(SegmentStore store) {
+    /**
+     * Removes dropped segments from the files. A rewrite leaves a copy of each value in a dropped segment, and a restart
+     * forgets which ones are left, so the first erasure purges them all.
+     */
+    @GuardedBy("this")
+    private void purge(SegmentStore store, boolean erasing) {
+        boolean all = erasing && !purgedAll;
+        List<Manifest.IdRange> dropped = new ArrayList<>();
+        journal.update(writer -> dropped.addAll(writer.takeUnpurged(all)));
+        for (Manifest.IdRange range : dropped) {
+            // A purge is slow, and the slack for eviction is limited.
+            evictor.run(store);
+            store.purge(range.first(), range.last());
+        }
+        purgedAll |= all;
+    }
+
+    /** Removes completed erasures from the manifest, unless a new store has salvaged the values meanwhile. */
+    @SuppressWarnings("ReferenceEquality") // stores have identity
+    private void forget(SegmentStore store, List<Manifest.KeyRule> erasures) {
+        journal.update(writer -> {
+            if (writer.store == store && writer.manifest.erasures.removeAll(erasures)) {
+                store.save(writer.manifest);
+            }
+        });
+    }
+
+    /**
+     * Readers already hide erased values. This removes them from the store, including from expired records, and returns
+     * the erasures.
+     */
+    private List<Manifest.KeyRule> erase(SegmentStore store) {
         Manifest manifest = journal.view().manifest();
         for (Manifest.KeyRule erasure : manifest.erasures) {
             for (Segment segment : manifest.section(Section.KEYS).segments) {
                 if (segment.firstIndex() <= erasure.through() && erase(store, segment, erasure)) {
                     evictor.forget(segment);
-                    store.purge(segment.id());
+                    store.purge(segment.id(), segment.id());
                 }
             }
-            journal.update(writer -> {
-                writer.manifest.erasures.remove(erasure);
-                writer.store.save(writer.manifest);
-            });
         }
+        return manifest.erasures;
     }
 
     /** Returns whether the segment has any record that the erasure covers. */

@@ -10,6 +10,8 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.model.wire.Unsigned;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** Describes the contents of a journal. Guarded by the journal's lock; readers get a copy. */
 final class Manifest {
@@ -23,6 +25,9 @@ final class Manifest {
             return record.kind() == HistoryKind.KEY && record.index() <= through && keys.matches(record.name());
         }
     }
+
+    /** Consecutive segment IDs, including the first and the last. */
+    record IdRange(int first, int last) {}
 
     private final List<SectionLog> sections = new ArrayList<>();
 
@@ -65,6 +70,21 @@ final class Manifest {
 
     SectionLog section(Section section) {
         return sections.get(section.number());
+    }
+
+    /** Returns the IDs that were assigned but are not listed, in ascending order. */
+    List<IdRange> unlisted() {
+        SortedSet<Integer> ends = new TreeSet<>(List.of(nextSegment));
+        sections.forEach(section -> section.segments.forEach(segment -> ends.add(segment.id())));
+        List<IdRange> ranges = new ArrayList<>();
+        int first = 0;
+        for (int end : ends) {
+            if (first < end) {
+                ranges.add(new IdRange(first, end - 1));
+            }
+            first = end + 1;
+        }
+        return ranges;
     }
 
     /** Returns a record without the values that were erased. */
@@ -194,7 +214,9 @@ final class Manifest {
             manifest.steps.read(in);
         }
         if (in.position() < encoded.length) {
-            manifest.section(Section.KEYS).readEvictions(in);
+            SectionLog keys = SectionLog.read(in);
+            keys.evictions = Evictions.read(in);
+            manifest.sections.set(Section.KEYS.number(), keys);
         }
         return manifest;
     }

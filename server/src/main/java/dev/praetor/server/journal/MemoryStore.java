@@ -89,7 +89,7 @@ final class MemoryStore implements SegmentStore {
     public void sync() {}
 
     @Override
-    public void purge(int segment) {}
+    public void purge(int first, int last) {}
 
     @Override
     public void verify() {}

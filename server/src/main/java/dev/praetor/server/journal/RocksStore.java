@@ -340,15 +340,12 @@ final class RocksStore implements SegmentStore {
     }
 
     @Override
-    public void purge(int segment) {
+    public void purge(int first, int last) {
         run(db -> {
             try (CompactRangeOptions compaction = new CompactRangeOptions()
                     .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)) {
                 db.compactRange(
-                        db.getDefaultColumnFamily(),
-                        BlockKeys.start(segment),
-                        BlockKeys.start(segment + 1),
-                        compaction);
+                        db.getDefaultColumnFamily(), BlockKeys.start(first), BlockKeys.start(last + 1), compaction);
             }
             PrivateFiles.restrictTree(directory);
         });

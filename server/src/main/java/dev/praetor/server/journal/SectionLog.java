@@ -61,6 +61,9 @@ final class SectionLog {
     /**
      * Returns this section as releases before 0.6.0 must see it. They assume that every record above the floor is
      * there, so their floor is above all evicted records, and no copy from a peer may lower it.
+     *
+     * <p>Such a release does lower its floor after it has {@linkplain JournalWriter#shed shed} segments for disk space.
+     * The segments that may lack records therefore get a size of zero, so that it sheds all of them or none.
      */
     SectionLog withoutEvictions() {
         SectionLog complete = copy();
@@ -68,6 +71,7 @@ final class SectionLog {
         if (newest != null) {
             complete.expire(newest.through(), newest.millis());
             complete.evictions = Evictions.NONE;
+            complete.segments.replaceAll(each -> each.firstIndex() <= newest.through() ? each.withoutSize() : each);
         }
         return complete;
     }
@@ -92,19 +96,10 @@ final class SectionLog {
         segments.forEach(segment -> segment.write(out));
     }
 
-    /** Writes what {@link #withoutEvictions} changes. */
+    /** Writes the true section, which replaces the one from {@link #withoutEvictions} when it is read. */
     void writeEvictions(MsgpackWriter out) {
-        out.uint64(floor);
-        out.int64(floorMillis);
-        out.bool(incomplete);
+        write(out);
         evictions.write(out);
-    }
-
-    void readEvictions(MsgpackReader in) {
-        floor = in.uint64();
-        floorMillis = in.int64();
-        incomplete = in.bool();
-        evictions = Evictions.read(in);
     }
 
     static SectionLog read(MsgpackReader in) {

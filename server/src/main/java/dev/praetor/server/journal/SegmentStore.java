@@ -34,8 +34,8 @@ interface SegmentStore extends AutoCloseable {
     /** Makes the saved manifest and its records durable. */
     void sync();
 
-    /** Removes the dropped and replaced records of a segment from the files. */
-    void purge(int segment);
+    /** Removes the dropped and replaced records of the segments with IDs from first to last from the files. */
+    void purge(int first, int last);
 
     /** Reads all files, to detect damage. */
     void verify();

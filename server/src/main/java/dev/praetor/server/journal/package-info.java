@@ -87,12 +87,9 @@
  * their size or prefix hits a large recursive delete, which is the write that most needs a rollback.
  *
  * <p>Releases before 0.6.0 know only the section's floor, and would take an evicted record for no change. The manifest
- * therefore stores the highest floor of any key in that field, and appends the true floor and the keys, where those
+ * therefore stores the highest floor of any key in that field, and appends the true section and the keys, where those
  * releases do not read. They see a shorter but complete journal, and omit the appended part when they save it. A peer
  * of such a release is sent the same records that it would see after a downgrade.
- *
- * <p>One case is not covered. A downgraded server drops the segments below its floor at its first expiry or overflow.
- * If its disk runs low before that, and it later copies older records from a peer, it exposes those segments again.
  *
  * <h2>Threads</h2>
  *

@@ -17,15 +17,22 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.history.HistoryStateModule;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -344,6 +351,105 @@ class EvictionTest {
     }
 
     @Test
+    void aCopyDuringAFloodReachesTheOldestRecordsOfQuietKeys() {
+        try (JournalFixture leader = open(false);
+                JournalFixture follower = open(false)) {
+            long good = changeTimeout(leader);
+            flood(leader, "busy", 200);
+            leader.pauseBackground();
+            flood(leader, "busy", 30);
+            leader.resumeWithoutBacklog();
+            follower.installSnapshot(leader);
+            follower.maintain();
+
+            assertThat(follower.valueAt(good, "app/timeout")).isEqualTo("30");
+            assertThat(follower.journal().keys().bytes()).isLessThanOrEqualTo(MAX_BYTES);
+        }
+    }
+
+    @Test
+    void aDowngradedServerThatShedsAndCopiesRecordsExposesNoEvictedOnes() {
+        HistorySettings large = new HistorySettings(true, Duration.ofDays(7), 64 << 20, List.of());
+        HistorySettings small = new HistorySettings(true, Duration.ofDays(7), 12 << 20, List.of());
+        try (JournalFixture leader = new JournalFixture(large, null);
+                JournalFixture follower = new JournalFixture(small, directory)) {
+            for (int round = 0; round < 180; round++) {
+                flood(leader, "quiet/" + round, 1);
+                flood(leader, "busy", 9);
+            }
+            follower.replicate(leader);
+            long evicted = floorOfBusyKey(follower) - 20;
+            follower.speaksOldProtocol = true;
+            follower.journal().update(writer -> {
+                SectionLog log = writer.manifest.section(Section.KEYS);
+                SectionLog old = decodeAsOlderRelease(writer.manifest);
+                log.floor = old.floor;
+                log.evictions = old.evictions;
+                Collections.copy(log.segments, old.segments);
+            });
+            // Like an older release, this journal does not evict again.
+            follower.restart(large, follower.state());
+            follower.journal().shed(1);
+            follower.maintain();
+
+            assertThat(follower.valueAt(evicted, "busy")).isEqualTo(leader.valueAt(evicted, "busy"));
+        }
+    }
+
+    @Test
+    void anErasureRemovesTheCopyThatARewriteLeftBeforeARestart() throws IOException {
+        String secret = "kQ7zW2pX9vB4nM6cJ1hT8yR3";
+        HistorySettings settings = new HistorySettings(true, Duration.ofDays(7), 64 << 20, List.of());
+        try (JournalFixture fixture = new JournalFixture(settings, directory)) {
+            fixture.put("leaked", secret);
+            // Enough to reach RocksDB's second level, which the compaction of another segment leaves alone.
+            Random random = new Random(1);
+            byte[] noise = new byte[150_000];
+            for (int write = 0; write < 100; write++) {
+                random.nextBytes(noise);
+                fixture.put("busy", Base64.getEncoder().encodeToString(noise));
+            }
+            fixture.journal().beforeSnapshot();
+            fixture.journal().store().purge(0, 100);
+            nextRewrite(fixture).run();
+            fixture.restart(settings, fixture.state());
+            assertThat(filesWith(secret)).isNotEmpty();
+            fixture.apply(
+                    HistoryStateModule.ERASE_HISTORY,
+                    new EraseRequest("", new NameFilter(Bytes.of("leaked"), false), new WriteRequest("")));
+
+            assertThat(filesWith(secret)).isEmpty();
+        }
+    }
+
+    @Test
+    void aBacklogOfDroppedSegmentsIsPurgedInFewSteps() {
+        try (JournalFixture fixture = open(false)) {
+            changeTimeout(fixture);
+            fixture.pauseBackground();
+            flood(fixture, "busy", 2_500);
+            int oldest = fixture.journal().keys().segments.getFirst().id();
+            List<Manifest.IdRange> ranges = new ArrayList<>();
+            fixture.journal().update(writer -> ranges.addAll(writer.takeUnpurged(false)));
+
+            assertThat(oldest).isGreaterThan(100);
+            assertThat(ranges).containsExactly(new Manifest.IdRange(0, oldest - 1));
+        }
+    }
+
+    private List<Path> filesWith(String text) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    found.add(file);
+                }
+            }
+        }
+        return found;
+    }
+
+    @Test
     void anOlderPeerGetsOnlyTheRecordsAboveAllFloors() {
         try (JournalFixture leader = open(false);
                 JournalFixture follower = open(false)) {
@@ -376,20 +482,24 @@ class EvictionTest {
             flood(fixture, "busy", 200);
             Manifest manifest = fixture.view().manifest();
             manifest.section(Section.KEYS).incomplete = true;
-            byte[] encoded = manifest.encode();
-            MsgpackWriter appended = new MsgpackWriter();
-            manifest.section(Section.KEYS).writeEvictions(appended);
 
-            SectionLog old = Manifest.decode(Arrays.copyOf(encoded, encoded.length - appended.toByteArray().length))
-                    .section(Section.KEYS);
+            SectionLog old = decodeAsOlderRelease(manifest);
             assertThat(old.floor).isEqualTo(floorOfBusyKey(fixture));
             assertThat(old.floorMillis)
                     .isEqualTo(recordsUnder(fixture, "busy").getFirst().millis() - 1_000);
             assertThat(old.incomplete).isFalse();
-            assertThat(Manifest.decode(encoded).section(Section.KEYS))
+            assertThat(Manifest.decode(manifest.encode()).section(Section.KEYS))
                     .usingRecursiveComparison()
                     .isEqualTo(manifest.section(Section.KEYS));
         }
+    }
+
+    private static SectionLog decodeAsOlderRelease(Manifest manifest) {
+        byte[] encoded = manifest.encode();
+        MsgpackWriter appended = new MsgpackWriter();
+        manifest.section(Section.KEYS).writeEvictions(appended);
+        return Manifest.decode(Arrays.copyOf(encoded, encoded.length - appended.toByteArray().length))
+                .section(Section.KEYS);
     }
 
     @Test

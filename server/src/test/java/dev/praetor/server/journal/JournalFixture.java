@@ -135,6 +135,11 @@ final class JournalFixture implements AutoCloseable {
         tasks.forEach(Runnable::run);
     }
 
+    /** Runs new tasks again, but not the waiting ones, as if a slow round of maintenance held them up. */
+    void resumeWithoutBacklog() {
+        deferred = null;
+    }
+
     Optional<HeavyKeys> heavyKeys() {
         return service.heavyKeys();
     }
