@@ -11,7 +11,6 @@ import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.request.WriteRequest;
-import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.history.HistoryStateModule;
@@ -24,9 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +36,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which records a full journal gives up, and what readers, peers and earlier releases see afterward. */
+/** Which records a full journal gives up, and what readers see afterward. */
 class EvictionTest {
 
-    private static final int MAX_BYTES = 1 << 20;
-    private static final HistorySettings SETTINGS = new HistorySettings(true, Duration.ofDays(7), MAX_BYTES, List.of());
+    static final int MAX_BYTES = 1 << 20;
+    static final HistorySettings SETTINGS = new HistorySettings(true, Duration.ofDays(7), MAX_BYTES, List.of());
 
     @TempDir
     private Path directory;
@@ -53,29 +50,29 @@ class EvictionTest {
     }
 
     /** Returns the index of the first of two changes to a quiet key. */
-    private static long changeTimeout(JournalFixture fixture) {
+    static long changeTimeout(JournalFixture fixture) {
         long good = fixture.put("app/timeout", "30");
         fixture.put("app/timeout", "0");
         return good;
     }
 
     /** Each write adds about 10 KB, so a hundred fill the journal. */
-    private static void flood(JournalFixture fixture, String key, int writes) {
+    static void flood(JournalFixture fixture, String key, int writes) {
         for (int write = 0; write < writes; write++) {
-            fixture.put(key, valueOf(fixture.state().index() + 1));
+            fixture.put(key, floodValue(fixture.state().index() + 1));
         }
     }
 
-    private static String valueOf(long index) {
+    static String floodValue(long index) {
         return index + "x".repeat(5_000);
     }
 
-    private static long floorOfBusyKey(JournalFixture fixture) {
+    static long floorOfBusyKey(JournalFixture fixture) {
         return Objects.requireNonNull(fixture.journal().keys().evictions.newest())
                 .through();
     }
 
-    private static List<HistoryRecord> recordsUnder(JournalFixture fixture, String prefix) {
+    static List<HistoryRecord> recordsUnder(JournalFixture fixture, String prefix) {
         return fixture.records().stream()
                 .filter(record -> record.name().startsWith(Bytes.of(prefix)))
                 .toList();
@@ -104,7 +101,7 @@ class EvictionTest {
             flood(fixture, "busy", 200);
             long floor = floorOfBusyKey(fixture);
 
-            assertThat(fixture.valueAt(floor, "busy")).isEqualTo(valueOf(floor));
+            assertThat(fixture.valueAt(floor, "busy")).isEqualTo(floodValue(floor));
             assertThatThrownBy(() -> fixture.valueAt(floor - 1, "busy"))
                     .hasMessageContainingAll("410 " + floor, "busy key \"busy\"", "history.max_bytes");
             assertStatus(410, () -> fixture.valueAt(early, "busy"));
@@ -197,7 +194,7 @@ class EvictionTest {
             long good = changeTimeout(fixture);
             fixture.pauseBackground();
             flood(fixture, "busy", 1_000);
-            assertThat(fixture.valueAt(good + 2, "busy")).isEqualTo(valueOf(good + 2));
+            assertThat(fixture.valueAt(good + 2, "busy")).isEqualTo(floodValue(good + 2));
             flood(fixture, "busy", 1_000);
             assertThat(fixture.journal().keys().bytes()).isLessThanOrEqualTo(MAX_BYTES + Evictor.MIN_SLACK);
             assertThat(fixture.journal().keys().evictions.all()).isEmpty();
@@ -335,68 +332,6 @@ class EvictionTest {
     }
 
     @Test
-    void aCopyFromAPeerIncludesTheFloorsOfItsBusyKeys() {
-        try (JournalFixture leader = open(false);
-                JournalFixture follower = open(true)) {
-            long good = changeTimeout(leader);
-            flood(leader, "busy", 200);
-            follower.installSnapshot(leader);
-
-            assertThat(follower.records()).isEqualTo(leader.records());
-            assertThat(follower.valueAt(good, "app/timeout")).isEqualTo("30");
-            long floor = floorOfBusyKey(leader);
-            assertThat(follower.valueAt(floor, "busy")).isEqualTo(valueOf(floor));
-            assertStatus(410, () -> follower.valueAt(floor - 1, "busy"));
-        }
-    }
-
-    @Test
-    void aCopyDuringAFloodReachesTheOldestRecordsOfQuietKeys() {
-        try (JournalFixture leader = open(false);
-                JournalFixture follower = open(false)) {
-            long good = changeTimeout(leader);
-            flood(leader, "busy", 200);
-            leader.pauseBackground();
-            flood(leader, "busy", 30);
-            leader.resumeWithoutBacklog();
-            follower.installSnapshot(leader);
-            follower.maintain();
-
-            assertThat(follower.valueAt(good, "app/timeout")).isEqualTo("30");
-            assertThat(follower.journal().keys().bytes()).isLessThanOrEqualTo(MAX_BYTES);
-        }
-    }
-
-    @Test
-    void aDowngradedServerThatShedsAndCopiesRecordsExposesNoEvictedOnes() {
-        HistorySettings large = new HistorySettings(true, Duration.ofDays(7), 64 << 20, List.of());
-        HistorySettings small = new HistorySettings(true, Duration.ofDays(7), 12 << 20, List.of());
-        try (JournalFixture leader = new JournalFixture(large, null);
-                JournalFixture follower = new JournalFixture(small, directory)) {
-            for (int round = 0; round < 180; round++) {
-                flood(leader, "quiet/" + round, 1);
-                flood(leader, "busy", 9);
-            }
-            follower.replicate(leader);
-            long evicted = floorOfBusyKey(follower) - 20;
-            follower.speaksOldProtocol = true;
-            follower.journal().update(writer -> {
-                SectionLog log = writer.manifest.section(Section.KEYS);
-                SectionLog old = decodeAsOlderRelease(writer.manifest);
-                log.floor = old.floor;
-                log.evictions = old.evictions;
-                Collections.copy(log.segments, old.segments);
-            });
-            // Like an older release, this journal does not evict again.
-            follower.restart(large, follower.state());
-            follower.journal().shed(1);
-            follower.maintain();
-
-            assertThat(follower.valueAt(evicted, "busy")).isEqualTo(leader.valueAt(evicted, "busy"));
-        }
-    }
-
-    @Test
     void anErasureRemovesTheCopyThatARewriteLeftBeforeARestart() throws IOException {
         String secret = "kQ7zW2pX9vB4nM6cJ1hT8yR3";
         HistorySettings settings = new HistorySettings(true, Duration.ofDays(7), 64 << 20, List.of());
@@ -447,59 +382,6 @@ class EvictionTest {
             }
         }
         return found;
-    }
-
-    @Test
-    void anOlderPeerGetsOnlyTheRecordsAboveAllFloors() {
-        try (JournalFixture leader = open(false);
-                JournalFixture follower = open(false)) {
-            changeTimeout(leader);
-            flood(leader, "busy", 200);
-            follower.speaksOldProtocol = true;
-            follower.installSnapshot(leader);
-
-            assertThat(follower.records()).isEqualTo(recordsUnder(leader, "busy"));
-            assertThat(follower.journal().keys().floor).isEqualTo(floorOfBusyKey(leader));
-            assertThat(follower.journal().keys().evictions.all()).isEmpty();
-        }
-    }
-
-    @Test
-    void anOlderPeerCanConfirmARequestForACopy() {
-        try (JournalFixture leader = open(false);
-                JournalFixture follower = open(false)) {
-            long good = changeTimeout(leader);
-            leader.speaksOldProtocol = true;
-            follower.installSnapshot(leader);
-            assertThat(follower.valueAt(good, "app/timeout")).isEqualTo("30");
-        }
-    }
-
-    @Test
-    void anOlderReleaseReadsAManifestWhoseFloorIsAboveAllEvictions() {
-        try (JournalFixture fixture = open(false)) {
-            changeTimeout(fixture);
-            flood(fixture, "busy", 200);
-            Manifest manifest = fixture.view().manifest();
-            manifest.section(Section.KEYS).incomplete = true;
-
-            SectionLog old = decodeAsOlderRelease(manifest);
-            assertThat(old.floor).isEqualTo(floorOfBusyKey(fixture));
-            assertThat(old.floorMillis)
-                    .isEqualTo(recordsUnder(fixture, "busy").getFirst().millis() - 1_000);
-            assertThat(old.incomplete).isFalse();
-            assertThat(Manifest.decode(manifest.encode()).section(Section.KEYS))
-                    .usingRecursiveComparison()
-                    .isEqualTo(manifest.section(Section.KEYS));
-        }
-    }
-
-    private static SectionLog decodeAsOlderRelease(Manifest manifest) {
-        byte[] encoded = manifest.encode();
-        MsgpackWriter appended = new MsgpackWriter();
-        manifest.section(Section.KEYS).writeEvictions(appended);
-        return Manifest.decode(Arrays.copyOf(encoded, encoded.length - appended.toByteArray().length))
-                .section(Section.KEYS);
     }
 
     @Test
