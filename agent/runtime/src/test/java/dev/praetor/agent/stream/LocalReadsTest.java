@@ -40,6 +40,7 @@ import dev.praetor.model.catalog.ServicePolicy;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntryBuilder;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.model.request.AddressedWrite;
 import dev.praetor.model.request.DeregisterRequest;
@@ -60,6 +61,7 @@ import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TxnMethods;
 import dev.praetor.protocol.auth.AclSettings;
@@ -133,6 +135,9 @@ final class LocalReadsTest {
 
     private volatile boolean frozen;
 
+    /** Whether reads are denied while their streams continue, as on Consul's servers for the anonymous token. */
+    private volatile boolean denying;
+
     /** If set, the response of the lagging follower that gets the stale health queries. */
     private volatile @Nullable IndexedCheckServiceNodes onFollower;
 
@@ -175,6 +180,9 @@ final class LocalReadsTest {
             public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
                 if (request instanceof ServiceSpecificRequest read) {
                     sentReads.add(read.options());
+                    if (denying) {
+                        return Reply.failed(new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied"));
+                    }
                     if (onFollower != null && read.options().allowStale()) {
                         return Reply.of(new RpcResponse<>((R) onFollower, Encodings.NONE));
                     }
@@ -567,6 +575,19 @@ final class LocalReadsTest {
                         .meta()
                         .index())
                 .isEqualTo(index);
+    }
+
+    @Test
+    void aViewClosesWhenItsVerificationIsDenied() {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        warm(local::callForDns, web);
+        HealthView view = streams.view(ViewKey.of(web));
+        denying = true;
+
+        timers.advance(Duration.ofSeconds(30));
+
+        assertThat(view.endStatus()).isEqualTo(Status.OK);
+        assertThat(describe(local::callForDns, web, false)).isEqualTo("error: Permission denied");
     }
 
     @Test
