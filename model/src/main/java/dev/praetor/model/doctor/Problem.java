@@ -42,8 +42,8 @@ public enum Problem {
     PEERING_FAILING("peering", "fail"),
 
     SERVERS_NOT_CHECKED("leader", "warn"),
-    /** The servers. The same holds for the next one. */
     HEARTBEAT_TOKEN_REJECTED("membership", "warn"),
+    /** The servers. The same holds for the next one. */
     DATA_SET_ASIDE("disk", "warn"),
     RAFT_SNAPSHOT_FAILING("disk", "warn"),
     CLOCK_SKEW("clock", "warn"),

@@ -7,6 +7,7 @@ import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.PoolListener;
 import dev.praetor.gossip.UserEvent;
 import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.server.endpoint.Responses;
@@ -65,7 +66,15 @@ public final class HeartbeatModule implements ServerModule {
                             HeartbeatStateModule.AGENTS,
                             change -> rowChanged(change.row().details()));
                 },
-                members::replaced);
+                state -> {
+                    members.replaced(state);
+                    verified.retain(this::isAlive);
+                });
+    }
+
+    private boolean isAlive(String name) {
+        HeartbeatAgent row = members.row(name);
+        return row != null && row.status() == HeartbeatAgent.ALIVE;
     }
 
     private void rowChanged(AgentDetails agent) {

@@ -52,6 +52,9 @@ final class HeartbeatReceiver {
     /** Well within {@link Liveness#MAX_EXTENSION}. */
     private static final Duration MAX_EVACUATION = Duration.ofMinutes(2);
 
+    /** Anyone can send these queries, and an agent's own processes need only a few. */
+    static final int MAX_RIVAL_QUERIES = 16;
+
     private final AllMembers members;
     private final Clock clock;
     private final HeapPool memory = HeapPool.of(HeapShare.ATTACHED_AGENTS);
@@ -89,6 +92,9 @@ final class HeartbeatReceiver {
 
     private record HeldCall(HeartbeatRequest request, PendingReply<HeartbeatResponse> reply, long until) {}
 
+    /** @param processSecret of the process that is being checked */
+    private record HeldQuery(byte[] processSecret, PendingReply<Boolean> reply) {}
+
     private static final class Attachment {
         AgentReport report;
         long expires;
@@ -99,7 +105,7 @@ final class HeartbeatReceiver {
         String processSecret;
 
         /** The calls of {@link #findRival} that wait for the next heartbeat. */
-        List<PendingReply<Boolean>> rivalQueries = List.of();
+        List<HeldQuery> rivalQueries = List.of();
 
         long rivalQueriesEnd;
 
@@ -119,14 +125,27 @@ final class HeartbeatReceiver {
             this.report = report;
         }
 
-        /** Returns the responses to send once the lock is released. */
-        List<Runnable> endRivalQueries(boolean found) {
+        /**
+         * Returns the responses to send once the lock is released.
+         *
+         * @param heard whether the holder has just sent a heartbeat. An earlier check may have made the process in question
+         *     the holder, and it is not its own rival
+         */
+        List<Runnable> endRivalQueries(boolean heard) {
             if (rivalQueries.isEmpty()) {
                 return List.of();
             }
-            List<PendingReply<Boolean>> ended = rivalQueries;
+            List<Runnable> responses = new ArrayList<>();
+            for (HeldQuery query : rivalQueries) {
+                boolean found = heard && !isHeldBy(query.processSecret());
+                responses.add(() -> query.reply().succeed(found));
+            }
             rivalQueries = List.of();
-            return List.of(() -> ended.forEach(query -> query.succeed(found)));
+            return responses;
+        }
+
+        boolean isHeldBy(byte[] secret) {
+            return processSecret != null && MessageDigest.isEqual(processSecret.getBytes(UTF_8), secret);
         }
     }
 
@@ -213,16 +232,22 @@ final class HeartbeatReceiver {
         if (attachment == null || attachment.processSecret == null) {
             return Holder.NONE;
         }
-        if (MessageDigest.isEqual(attachment.processSecret.getBytes(UTF_8), processSecret.getBytes(UTF_8))) {
+        if (attachment.isHeldBy(processSecret.getBytes(UTF_8))) {
             return Holder.THIS_PROCESS;
         }
         return attachment.report.status() == HeartbeatAgent.LEFT ? Holder.NONE : Holder.ANOTHER_PROCESS;
     }
 
-    /** Returns whether another process holds an agent and is running, which it shows by following an early response. */
+    /**
+     * Returns whether another process holds an agent and is running: it gets an early response, and must send the next
+     * heartbeat. A query beyond the limits finds no rival, so that a flood cannot lock out a restarted agent.
+     */
     synchronized Reply<Boolean> findRival(RivalQuery query) {
         Attachment attachment = attachmentOf(query.agent());
-        if (attachment == null || holder(query.agent(), query.processSecret()) != Holder.ANOTHER_PROCESS) {
+        if (attachment == null
+                || attachment.rivalQueries.size() >= MAX_RIVAL_QUERIES
+                || query.processSecret().length() > AgentRules.MAX_LENGTH
+                || holder(query.agent(), query.processSecret()) != Holder.ANOTHER_PROCESS) {
             return Reply.of(false);
         }
         if (attachment.rivalQueries.isEmpty()) {
@@ -232,7 +257,7 @@ final class HeartbeatReceiver {
             attachment.hasNews = true;
         }
         PendingReply<Boolean> found = new PendingReply<>();
-        attachment.rivalQueries.add(found);
+        attachment.rivalQueries.add(new HeldQuery(query.processSecret().getBytes(UTF_8), found));
         return found;
     }
 

@@ -85,20 +85,28 @@ final class Liveness {
     /** Starts an agent's grace period, or starts it again. */
     void expect(String name, long now) {
         String key = Names.lower(name);
-        graces.put(key, new Grace(now + timings.get().expiry().toNanos(), true));
+        graces.put(key, new Grace(now + timings.get().expiry().toNanos(), !isHeard(key)));
         observe(key, now);
     }
 
     /** Tells the pause whether a live agent is silent. */
     private void observe(String key, long now) {
-        List<AgentReport> reports = reportsOf(key);
-        if (reports.stream().anyMatch(report -> report.status() == HeartbeatAgent.ALIVE && !report.overdue())) {
+        if (isHeard(key)) {
             silence.heard(key);
-        } else if (isAlive(key) && reports.stream().noneMatch(report -> report.status() == HeartbeatAgent.LEFT)) {
+        } else if (isAlive(key)
+                && reportsOf(key).stream().noneMatch(report -> report.status() == HeartbeatAgent.LEFT)) {
             silence.silent(key, now);
         } else {
             silence.forget(key);
         }
+    }
+
+    private boolean isHeard(String key) {
+        return reportsOf(key).stream().anyMatch(Liveness::isOnTime);
+    }
+
+    private static boolean isOnTime(AgentReport report) {
+        return report.status() == HeartbeatAgent.ALIVE && !report.overdue();
     }
 
     private boolean isAlive(String key) {
@@ -125,7 +133,7 @@ final class Liveness {
         session.heardAt = now;
         for (AgentReport report : reports) {
             String key = Names.lower(report.agent().name());
-            if (report.status() == HeartbeatAgent.ALIVE && !report.overdue()) {
+            if (isOnTime(report)) {
                 arrived(key, now);
             }
             AgentReport previous = report.status() == HeartbeatAgent.FAILED

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  */
 final class ProcessAdmission {
 
-    /** A clone that is forgotten is only checked again. */
+    /** An evicted clone is simply checked again. */
     private static final int MAX_CLONES = 1024;
 
     /** The size of an entry with the longest name and secret. */

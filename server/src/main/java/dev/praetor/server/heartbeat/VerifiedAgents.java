@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,19 +40,17 @@ final class VerifiedAgents {
         String error = "";
 
         Entry(HeartbeatRequest request, long now) {
-            process = digest(request, request.processSecret());
-            token = digest(request, request.writeRequest().token());
+            process = processDigest(request);
+            token = tokenDigest(request);
             acceptedAt = now;
         }
 
         boolean hasProcess(HeartbeatRequest request) {
-            return !request.processSecret().isEmpty()
-                    && MessageDigest.isEqual(process, digest(request, request.processSecret()));
+            return !request.processSecret().isEmpty() && MessageDigest.isEqual(process, processDigest(request));
         }
 
         boolean hasToken(HeartbeatRequest request) {
-            return MessageDigest.isEqual(
-                    token, digest(request, request.writeRequest().token()));
+            return MessageDigest.isEqual(token, tokenDigest(request));
         }
     }
 
@@ -59,8 +58,17 @@ final class VerifiedAgents {
     @GuardedBy("this")
     private final Map<String, Entry> entries = new HashMap<>();
 
-    private static byte[] digest(HeartbeatRequest request, String secret) {
-        String text = request.agent().id() + " " + request.agent().address() + " " + secret;
+    /** Covers all details, so that a process with a rejected token cannot change its row. */
+    private static byte[] processDigest(HeartbeatRequest request) {
+        return digest(request.agent() + " " + request.processSecret());
+    }
+
+    private static byte[] tokenDigest(HeartbeatRequest request) {
+        return digest(request.agent().id() + " " + request.agent().address() + " "
+                + request.writeRequest().token());
+    }
+
+    private static byte[] digest(String text) {
         return Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -130,5 +138,10 @@ final class VerifiedAgents {
     /** Forgets an agent that is no longer alive. */
     synchronized void remove(String name) {
         entries.remove(Names.lower(name));
+    }
+
+    /** Forgets the agents that a snapshot does not have as alive. The predicate gets lowercase names. */
+    synchronized void retain(Predicate<String> isAlive) {
+        entries.keySet().removeIf(isAlive.negate());
     }
 }

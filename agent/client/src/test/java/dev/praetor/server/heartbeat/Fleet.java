@@ -121,7 +121,17 @@ final class Fleet implements AutoCloseable {
 
     Agent join(
             AgentDetails details, String token, List<InetSocketAddress> configured, List<InetSocketAddress> learned) {
-        Agent agent = new Agent(details, token);
+        return connect(new Agent(details, token), configured, learned);
+    }
+
+    /** Starts an agent that knows all servers, but can reach only the load balancer. */
+    Agent joinBehindBalancer(AgentDetails details) {
+        Agent agent = new Agent(details, "");
+        agent.behindBalancer = true;
+        return connect(agent, List.of(BALANCER), SERVERS);
+    }
+
+    private Agent connect(Agent agent, List<InetSocketAddress> configured, List<InetSocketAddress> learned) {
         agents.add(agent);
         agent.sender.setLearned(learned);
         agent.sender.addConfigured(configured);

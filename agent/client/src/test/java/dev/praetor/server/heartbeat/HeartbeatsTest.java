@@ -181,13 +181,10 @@ class HeartbeatsTest {
     private static List<Agent> joinDirectlyAndThroughBalancer(Fleet fleet, int count) {
         List<Agent> agents = new ArrayList<>();
         for (int number = 0; number < count; number++) {
-            boolean balanced = number % 2 == 1;
-            Agent agent = fleet.join(
-                    Fleet.details("n" + number, number), "", balanced ? List.of(Fleet.BALANCER) : Fleet.SERVERS);
-            agent.behindBalancer = balanced;
-            agents.add(agent);
+            AgentDetails details = Fleet.details("n" + number, number);
+            agents.add(number % 2 == 1 ? fleet.joinBehindBalancer(details) : fleet.join(details, "", Fleet.SERVERS));
         }
-        fleet.advance(20);
+        fleet.advance(5);
         assertThat(agents).allMatch(agent -> fleet.health(agent.name).equals("passing"));
         return agents;
     }
@@ -270,6 +267,31 @@ class HeartbeatsTest {
             }
         }
         assertThat(fleet.health("victim")).isEqualTo("critical");
+    }
+
+    @Test
+    void agentThatHasAlreadyReconnectedGetsNoExtraTime() {
+        // These keep the silent agents a minority, so that failures do not pause.
+        for (int number = 10; number < 18; number++) {
+            fleet.join(Fleet.details("n" + number, number), "", List.of(), List.of(Fleet.SERVERS.get(fleet.leader())));
+        }
+        int lost = (fleet.leader() + 1) % 3;
+        List<Agent> agents = IntStream.range(0, 7)
+                .mapToObj(number -> fleet.join(
+                        Fleet.details("n" + number, number), "", List.of(), List.of(Fleet.SERVERS.get(lost))))
+                .toList();
+        fleet.advance(2);
+        agents.forEach(agent -> agent.sender.setLearned(Fleet.SERVERS));
+        List<Agent> slow = agents.subList(1, agents.size());
+        slow.forEach(agent -> agent.frozen = true);
+        fleet.kill(lost);
+        fleet.advance(2);
+        agents.getFirst().close();
+        for (Agent agent : slow) {
+            fleet.advance(5);
+            agent.frozen = false;
+        }
+        assertThat(fleet.everCritical).containsExactly("n0");
     }
 
     private static List<InetSocketAddress> deadAddresses(int count) {

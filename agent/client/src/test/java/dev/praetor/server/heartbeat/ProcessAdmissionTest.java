@@ -2,12 +2,19 @@ package dev.praetor.server.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.build.Seed;
 import dev.praetor.build.SeedSource;
 import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.EventCursor;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.model.heartbeat.RivalQuery;
+import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.heartbeat.Fleet.Agent;
 import dev.praetor.server.heartbeat.HeartbeatsTest.Fault;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -70,6 +77,43 @@ class ProcessAdmissionTest {
         fleet.advance(60);
         assertThat(restarted.error).isEmpty();
         assertThat(fleet.everCritical).isEmpty();
+    }
+
+    private HeartbeatReceiver receiverHeldBy(String processSecret) {
+        HeartbeatReceiver receiver =
+                new HeartbeatReceiver(fleet.servers[0].node.heartbeats().members(), fleet.cluster.clock, 7);
+        receiver.receive(heartbeat(processSecret));
+        return receiver;
+    }
+
+    private static HeartbeatRequest heartbeat(String processSecret) {
+        return new HeartbeatRequest(
+                "dc1", WEB, false, 0, EventCursor.NONE, Duration.ZERO, processSecret, 0, new WriteRequest(""));
+    }
+
+    @Test
+    void processThatIsCheckedTwiceIsNotItsOwnRival() {
+        HeartbeatReceiver receiver = receiverHeldBy("dead");
+        List<Outcome<Boolean>> found = new ArrayList<>();
+        receiver.findRival(new RivalQuery(WEB, "restarted")).whenDone(found::add);
+        receiver.findRival(new RivalQuery(WEB, "clone")).whenDone(found::add);
+        receiver.receive(heartbeat("restarted"));
+        assertThat(found).containsExactly(new Outcome.Success<>(false), new Outcome.Success<>(true));
+        receiver.detachAll();
+    }
+
+    @Test
+    void serverHoldsOnlyAFewSmallQueriesPerAgent() {
+        HeartbeatReceiver receiver = receiverHeldBy("holder");
+        List<Outcome<Boolean>> found = new ArrayList<>();
+        receiver.findRival(new RivalQuery(WEB, "x".repeat(AgentRules.MAX_LENGTH + 1)))
+                .whenDone(found::add);
+        assertThat(found).hasSize(1);
+        for (int number = 0; number <= HeartbeatReceiver.MAX_RIVAL_QUERIES; number++) {
+            receiver.findRival(new RivalQuery(WEB, "other")).whenDone(found::add);
+        }
+        assertThat(found).containsExactly(new Outcome.Success<>(false), new Outcome.Success<>(false));
+        receiver.detachAll();
     }
 
     @Test

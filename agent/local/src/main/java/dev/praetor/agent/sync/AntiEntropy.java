@@ -75,9 +75,6 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     /** Whether rounds end without reading or writing the catalog. */
     @GuardedBy("this")
     private boolean paused;
-    /** Whether a round has ended that way since the pause began. */
-    @GuardedBy("this")
-    private boolean skippedRound;
     /** Whether a round is running. */
     @GuardedBy("this")
     private boolean roundRunning;
@@ -186,16 +183,14 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         requestFullSync();
     }
 
-    /** Pauses syncing, or resumes it with a full sync if one was missed. May be called before {@link #start}. */
+    /** Pauses syncing, or resumes it with the work that was skipped. May be called before {@link #start}. */
     public void setPaused(boolean changed) {
         synchronized (this) {
             paused = changed;
-            if (paused || !skippedRound) {
-                return;
-            }
-            skippedRound = false;
         }
-        requestFullSync();
+        if (!changed) {
+            wake();
+        }
     }
 
     private void requestFullSync() {
@@ -229,9 +224,8 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
             rerun = false;
             round = backlog.take();
             skip = paused;
-            skippedRound |= skip;
             if (skip) {
-                backlog.requestFullSync();
+                backlog.putBack(round);
             }
         }
         if (skip) {

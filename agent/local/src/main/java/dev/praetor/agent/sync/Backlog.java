@@ -42,6 +42,12 @@ final class Backlog {
         waiting.add(reply);
     }
 
+    /** Keeps the work of a round that did not run. Its replies do not wait for that work. */
+    void putBack(Round round) {
+        add(round.change());
+        all |= round.fullSync();
+    }
+
     /** Removes and returns all pending work. */
     Round take() {
         Round round = new Round(new LocalChange(services, checks), all, waiting);

@@ -125,6 +125,8 @@ class AntiEntropyTest {
         assertThat(writes()).isEmpty();
         antiEntropy.setPaused(false);
         assertThat(writes()).containsExactly("-service web");
+        // A whole fleet resumes at once after an outage, so resuming must not add a full sync.
+        assertThat(catalog.reads).isEqualTo(1);
     }
 
     @Test
