@@ -7,6 +7,7 @@ import dev.praetor.agent.check.CheckFactory;
 import dev.praetor.agent.check.CriticalServiceReaper;
 import dev.praetor.agent.check.RunningChecks;
 import dev.praetor.agent.check.ScriptPermission;
+import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.definition.ServiceDefinition;
@@ -64,6 +65,9 @@ public final class LocalComponents implements AutoCloseable {
     private final Clock clock;
     private final RandomGenerator random;
 
+    /** Null on an agent that gossips. */
+    private volatile @Nullable HeartbeatPool heartbeats;
+
     /**
      * Creates the components without starting them.
      *
@@ -113,7 +117,7 @@ public final class LocalComponents implements AutoCloseable {
                 random,
                 clusterSize);
         centralConfig = new CentralConfigWatches(node.datacenter(), state, router, tokens, clock, timers, random);
-        CatalogPush push = () -> centralConfig.settled().then(_ -> antiEntropy.push());
+        CatalogPush push = () -> centralConfig.settled().then(_ -> pushOnceAdmitted());
         registrar = new Registrar(node, state, checks, store, push, sidecarSettings, clock);
         state.listen(new ExposedPorts(state, sidecarSettings.exposePorts()));
         criticalServices = new CriticalServiceReaper(checkSettings, state, registrar, timers, clock);
@@ -209,9 +213,15 @@ public final class LocalComponents implements AutoCloseable {
         antiEntropy.serverFound();
     }
 
-    /** Pauses or resumes anti-entropy. Thread-safe. */
-    public void setSyncPaused(boolean paused) {
-        antiEntropy.setPaused(paused);
+    /** Lets anti-entropy run only while the servers admit this agent's heartbeats. Call before {@link #start}. */
+    public void followAdmission(HeartbeatPool pool) {
+        heartbeats = pool;
+        pool.followAdmission(admitted -> antiEntropy.setPaused(!admitted));
+    }
+
+    private Reply<Done> pushOnceAdmitted() {
+        HeartbeatPool pool = heartbeats;
+        return pool == null ? antiEntropy.push() : pool.firstAdmission().then(_ -> antiEntropy.push());
     }
 
     /** Queries the leader to find out which of this node's entries were removed. */

@@ -43,7 +43,7 @@ final class LocalModule {
             agent.pools().lanEvents().add(new ServerArrivals(local::serverFound));
             agent.pools().lanEvents().add(new RemovalListener(agent.node().name(), local::onRemovalGossip));
             if (agent.pools().lan() instanceof HeartbeatPool heartbeats) {
-                heartbeats.followAdmission(admitted -> local.setSyncPaused(!admitted));
+                local.followAdmission(heartbeats);
             }
             local.start();
         });

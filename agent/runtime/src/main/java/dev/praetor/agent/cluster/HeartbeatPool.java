@@ -1,5 +1,7 @@
 package dev.praetor.agent.cluster;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.go.GoDuration;
@@ -23,6 +25,7 @@ import dev.praetor.server.members.ServerMember;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +51,9 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
 
     /** Long enough to try another server, and short enough not to hold up a shutdown. */
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
+
+    /** Longer than the servers' check of a restarted agent, with the default timings. */
+    private static final Duration ADMISSION_WAIT = Duration.ofSeconds(6);
 
     private final String datacenter;
     private final AgentDetails agent;
@@ -80,6 +86,10 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
 
     @GuardedBy("this")
     private Consumer<Boolean> onAdmission = _ -> {};
+
+    /** The calls of {@link #firstAdmission} that wait. Null before the first response and once the wait is over. */
+    @GuardedBy("this")
+    private @Nullable List<PendingReply<Void>> awaitingAdmission;
 
     // Owned by the sender's executor.
     private List<InetSocketAddress> learned = List.of();
@@ -135,6 +145,34 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
         listener.accept(admitted);
     }
 
+    /**
+     * Succeeds at once, except in the few seconds in which the servers admit a new process. A registration waits for this,
+     * because its caller may expect the service in the catalog right afterwards.
+     */
+    public synchronized Reply<Void> firstAdmission() {
+        PendingReply<Void> reply = new PendingReply<>();
+        if (awaitingAdmission == null) {
+            reply.complete(Outcome.done());
+        } else {
+            awaitingAdmission.add(reply);
+        }
+        return reply;
+    }
+
+    private synchronized void beginAdmissionWait() {
+        awaitingAdmission = new ArrayList<>();
+        timers.schedule(ADMISSION_WAIT, this::endAdmissionWait);
+    }
+
+    private void endAdmissionWait() {
+        List<PendingReply<Void>> waiting;
+        synchronized (this) {
+            waiting = orEmpty(awaitingAdmission);
+            awaitingAdmission = null;
+        }
+        waiting.forEach(reply -> reply.complete(Outcome.done()));
+    }
+
     private synchronized void setAdmitted(boolean changed) {
         if (admitted != changed) {
             admitted = changed;
@@ -146,8 +184,14 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
     public void responded(HeartbeatResponse response) {
         error = "";
         warnAboutToken(response);
+        if (lastResponse == null) {
+            beginAdmissionWait();
+        }
         lastResponse = response;
         setAdmitted(response.admits());
+        if (response.admits()) {
+            endAdmissionWait();
+        }
         view.update(response);
         if (response.servers() != null) {
             learn();
@@ -194,6 +238,7 @@ public final class HeartbeatPool implements Pool, HeartbeatSender.Listener {
         }
         error = reason;
         setAdmitted(false);
+        endAdmissionWait();
         onFailedRound.run();
         view.disconnected();
         completeJoins(new Outcome.Failure<>(new PoolException(reason)));

@@ -29,6 +29,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays the sender's part, and the calls of the real sender never complete. */
 class HeartbeatPoolTest {
@@ -121,6 +123,26 @@ class HeartbeatPoolTest {
         respond(HeartbeatAgent.ALIVE);
         respond(HeartbeatAgent.FAILED);
         assertThat(changes).containsExactly(false, true, false, true, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"admitted", "rejected", "undecided"})
+    void registrationsWaitOnlyWhileTheServersFirstCheckThisProcess(String result) {
+        AtomicInteger released = new AtomicInteger();
+        Runnable register = () -> pool.firstAdmission().whenDone(_ -> released.incrementAndGet());
+        register.run();
+        respond(HeartbeatAgent.NONE);
+        register.run();
+        assertThat(released).hasValue(1);
+        switch (result) {
+            case "admitted" -> respond(HeartbeatAgent.ALIVE);
+            case "rejected" -> pool.failed("Node name conflicts with another node");
+            default -> timers.advance(Duration.ofSeconds(6));
+        }
+        assertThat(released).hasValue(2);
+        respond(HeartbeatAgent.FAILED);
+        register.run();
+        assertThat(released).hasValue(3);
     }
 
     @Test
