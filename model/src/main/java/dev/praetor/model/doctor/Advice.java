@@ -120,7 +120,8 @@ public record Advice(Situation situation) {
                 "Set the same value on every server, and run there: praetor reload. It says if a restart is needed";
             case SETTING_OVERRIDDEN ->
                 "Delete the setting from that server's files, and run there: praetor reload. To apply those files to"
-                        + " the whole cluster instead, add -adopt";
+                        + " the whole cluster instead, keep the setting and add -adopt, which also removes every"
+                        + " cluster setting that they lack";
             case SETTING_NOT_RESTORED ->
                 write("If you need the setting, add it to a server's files. In either case, run on a server that has"
                         + " all the cluster's settings in its files: praetor reload -adopt");

@@ -14,6 +14,7 @@ import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.settings.SettingsStateModule;
 import dev.praetor.state.settings.SettingsTable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -160,18 +160,11 @@ final class SettingsExchange {
     private void logOverridden(SettingsUpdate update) {
         for (SettingsFile file : update.settings().files()) {
             if (!update.previous().files().contains(file)) {
-                Map<Boolean, List<String>> byRemoval = file
-                        .overriddenBy(update.settings().values())
-                        .stream()
-                        .collect(Collectors.partitioningBy(update.settings().removals()::containsKey));
-                warn(
-                        file,
-                        byRemoval.getOrDefault(false, List.of()),
-                        "differ from the cluster's settings, which still apply");
-                warn(
-                        file,
-                        byRemoval.getOrDefault(true, List.of()),
-                        "have settings that were removed from the cluster, and stay removed");
+                List<String> differing = new ArrayList<>(file.overriddenBy(update.settings().values()));
+                List<String> removed = differing.stream().filter(update.settings().removals()::containsKey).toList();
+                differing.removeAll(removed);
+                warn(file, differing, "differ from the cluster's settings, which still apply");
+                warn(file, removed, "have settings that were removed from the cluster and stay removed");
             }
         }
     }
@@ -181,7 +174,7 @@ final class SettingsExchange {
             LOG.atWarn()
                     .addKeyValue("settings", String.join(", ", names))
                     .addKeyValue("server", context.nodeNames().apply(file.server()))
-                    .log("A server's files " + problem + "; to apply its files, run praetor reload -adopt on it");
+                    .log("A server's files " + problem + "; to replace all the cluster's settings with that server's, run praetor reload -adopt there");
         }
     }
 
@@ -192,7 +185,7 @@ final class SettingsExchange {
         if (!names.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("settings", String.join(", ", names))
-                    .log("A restored snapshot had settings that were removed from the cluster, and stay removed; to use"
+                    .log("A restored snapshot had settings that were removed from the cluster and stay removed; to use"
                             + " them, add them to a server's files and reload");
         }
     }

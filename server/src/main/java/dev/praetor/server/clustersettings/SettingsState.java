@@ -58,7 +58,7 @@ record SettingsState(
         values.keySet().removeIf(exported.negate());
         String nextExport = SettingsTable.formatExport(values);
         boolean current = stored == null
-                ? schedule == null && next.values().isEmpty()
+                ? schedule == null && next.values().isEmpty() && next.removals().isEmpty()
                 : stored.equals(next) && export.equals(nextExport);
         return current ? null : new SettingsUpdate(next, nextExport, storedOrNone(), export);
     }

@@ -8,6 +8,7 @@ import dev.praetor.state.settings.SettingsTable;
 import dev.praetor.state.table.StateReader;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -36,21 +37,31 @@ final class Exclusions {
     /** Follows a command, whether it is new or a replay. */
     void follow(CommandChanges command) {
         if (command.command().request() instanceof SettingsUpdate update) {
-            follow(update.settings().value(HistorySettings.EXCLUDE_PREFIXES));
+            follow(update.settings());
         }
     }
 
     /** Follows a Raft snapshot or a restore, whose list applies unless the cluster has set or removed its own. */
     void follow(StateReader state) {
         StoredSettings stored = SettingsTable.stored(state);
-        follow(
-                stored != null && stored.hasBlockOf(HistorySettings.EXCLUDE_PREFIXES)
-                        ? stored.value(HistorySettings.EXCLUDE_PREFIXES)
-                        : SettingsTable.parseExport(SettingsTable.export(state)).get(HistorySettings.EXCLUDE_PREFIXES));
+        if (stored != null && stored.hasBlockOf(HistorySettings.EXCLUDE_PREFIXES)) {
+            follow(stored);
+        } else {
+            Map<String, String> export = SettingsTable.parseExport(SettingsTable.export(state));
+            setCluster(SettingsTable.parseStrings(export.get(HistorySettings.EXCLUDE_PREFIXES)));
+        }
     }
 
-    private void follow(@Nullable String json) {
-        cluster = SettingsTable.parseStrings(json);
+    /** After a removal, the default list applies even if this server's files still replace it. */
+    private void follow(StoredSettings stored) {
+        setCluster(
+                stored.removals().containsKey(HistorySettings.EXCLUDE_PREFIXES)
+                        ? HistorySettings.DEFAULT.excludePrefixes()
+                        : SettingsTable.parseStrings(stored.value(HistorySettings.EXCLUDE_PREFIXES)));
+    }
+
+    private void setCluster(@Nullable List<String> prefixes) {
+        cluster = prefixes;
         current = null;
     }
 

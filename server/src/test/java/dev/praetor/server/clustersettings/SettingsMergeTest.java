@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.settings.Removal;
 import dev.praetor.model.settings.SettingsFile;
+import dev.praetor.model.settings.SettingsUpdate;
 import dev.praetor.model.settings.StoredSettings;
+import dev.praetor.state.settings.SettingsTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -95,6 +97,18 @@ class SettingsMergeTest {
 
         assertThat(restored.values()).isEqualTo(Map.of("other.z", "3"));
         assertThat(restored.notRestored()).containsExactly("cleanup.y");
+    }
+
+    @Test
+    void adoptionRemovesRestoredSettingsThatAreNotStoredYet() {
+        SettingsState restored = new SettingsState(null, null, SettingsTable.formatExport(Map.of("key", "1")));
+        SettingsFile empty = file("a=-");
+
+        SettingsUpdate update = restored.updateTo(SettingsMerge.adopt(restored.with(empty, _ -> true), empty), _ -> true);
+
+        assertThat(update).isNotNull();
+        assertThat(update.export()).isEmpty();
+        assertThat(update.settings().removals()).isEqualTo(Map.of("key", Removal.REMOVED));
     }
 
     /** The previous release sets a value without deleting its removal. */

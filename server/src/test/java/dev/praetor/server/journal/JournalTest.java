@@ -181,6 +181,20 @@ class JournalTest {
     }
 
     @Test
+    void defaultExclusionsApplyAfterARemovalAlthoughTheServerHasItsOwnList() {
+        try (JournalFixture fixture = new JournalFixture(HistorySettings.IN_MEMORY, null)) {
+            StoredSettings removed =
+                    StoredSettings.NONE.withValues(Map.of(), Map.of(HistorySettings.EXCLUDE_PREFIXES, Removal.REMOVED));
+            fixture.apply(SettingsStateModule.UPDATE_SETTINGS, new SettingsUpdate(removed, "", StoredSettings.NONE, ""));
+            Exclusions exclusions = new Exclusions(List.of("app/"));
+
+            exclusions.follow(fixture.state());
+
+            assertThat(exclusions.current()).containsExactlyInAnyOrder("vault/", "_rexec/", "app/");
+        }
+    }
+
+    @Test
     void replayOfAnOldExclusionHidesNoLaterRecord() {
         try (JournalFixture fixture = new JournalFixture(HistorySettings.DEFAULT, directory)) {
             StateSnapshot empty = fixture.state();
