@@ -10,8 +10,9 @@ import dev.praetor.model.settings.SettingChange;
 import dev.praetor.model.settings.SettingChangeCodec;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
-import dev.praetor.server.clustersettings.SettingsAdoption;
+import dev.praetor.server.clustersettings.SettingsModule;
 import java.util.List;
+import java.util.Map;
 
 /**
  * {@code PUT /v1/praetor/settings/adopt}: reloads a server, and makes the cluster use its files. This is not a parameter
@@ -33,19 +34,19 @@ record AdoptEndpoint(AgentContext agent) {
                     "Only a server's files can set the cluster's settings, but \""
                             + agent.config.node().name() + "\" is a client agent. Send the request to a server");
         }
-        return agent.core
-                .get()
-                .then(core -> adopt(((ServerCore) core).node().clusterSettings().adoption()));
+        return agent.core.get().then(core -> adopt(((ServerCore) core).node().clusterSettings()));
     }
 
-    /** Reads the old values first, because the reload itself may store an edit. */
-    private Reply<Response> adopt(SettingsAdoption adoption) {
-        Reload reload = new Reload(agent.blocking, agent.host.reload());
-        return adoption.prepare()
-                .then(before -> reload.run()
-                        .then(warnings -> adoption.adopt()
-                                .map(after ->
-                                        Reload.withWarnings(json(ComparedSettings.changes(before, after)), warnings))));
+    private Reply<Response> adopt(SettingsModule settings) {
+        return settings.adoption().prepare().then(before -> settings.holdEdits(() -> reloadAndAdopt(settings, before)));
+    }
+
+    private Reply<Response> reloadAndAdopt(SettingsModule settings, Map<String, String> before) {
+        return new Reload(agent.blocking, agent.host.reload())
+                .run()
+                .then(warnings -> settings.adoption()
+                        .adopt()
+                        .map(after -> Reload.withWarnings(json(ComparedSettings.changes(before, after)), warnings)));
     }
 
     private static Response json(List<SettingChange> changes) {

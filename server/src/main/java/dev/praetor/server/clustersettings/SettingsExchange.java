@@ -160,8 +160,11 @@ final class SettingsExchange {
     private void logOverridden(SettingsUpdate update) {
         for (SettingsFile file : update.settings().files()) {
             if (!update.previous().files().contains(file)) {
-                List<String> differing = new ArrayList<>(file.overriddenBy(update.settings().values()));
-                List<String> removed = differing.stream().filter(update.settings().removals()::containsKey).toList();
+                List<String> differing =
+                        new ArrayList<>(file.overriddenBy(update.settings().values()));
+                List<String> removed = differing.stream()
+                        .filter(update.settings().removals()::containsKey)
+                        .toList();
                 differing.removeAll(removed);
                 warn(file, differing, "differ from the cluster's settings, which still apply");
                 warn(file, removed, "have settings that were removed from the cluster and stay removed");
@@ -174,7 +177,9 @@ final class SettingsExchange {
             LOG.atWarn()
                     .addKeyValue("settings", String.join(", ", names))
                     .addKeyValue("server", context.nodeNames().apply(file.server()))
-                    .log("A server's files " + problem + "; to replace all the cluster's settings with that server's, run praetor reload -adopt there");
+                    .log("A server's files " + problem
+                            + "; to replace all the cluster's settings with that server's, run praetor reload"
+                            + " -adopt there");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.server.clustersettings;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.model.settings.SettingsReport;
@@ -17,6 +18,9 @@ import dev.praetor.state.table.StateReader;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +45,9 @@ public final class SettingsModule implements ServerModule {
 
     private volatile Map<String, String> values = Map.of();
     private volatile boolean stopped;
+
+    /** Has one element for each operation in {@link #holdEdits}. */
+    private final Set<Object> holds = ConcurrentHashMap.newKeySet();
 
     // Confined to the leader executor.
     private boolean sending;
@@ -90,11 +97,40 @@ public final class SettingsModule implements ServerModule {
     public void configure(LocalSettings local) {
         SettingsExchange created = new SettingsExchange(Objects.requireNonNull(context), local);
         synchronized (this) {
+            if (exchange == null || holds.isEmpty()) {
+                values = created.settings(state).values();
+            }
             exchange = created;
-            values = created.settings(state).values();
             local.apply(values);
         }
         requestRound();
+    }
+
+    /**
+     * Postpones this server's edits until an operation ends or is canceled. The reload before an adoption needs this: a
+     * deleted setting would briefly fall back to another server's value, which is enough to send a snapshot to an old
+     * destination.
+     */
+    public <T> Reply<T> holdEdits(Supplier<Reply<T>> operation) {
+        Object hold = new Object();
+        holds.add(hold);
+        Reply<T> running = Reply.defer(operation);
+        PendingReply<T> result = new PendingReply<>(() -> {
+            running.cancel();
+            release(hold);
+        });
+        running.whenDone(outcome -> {
+            release(hold);
+            result.complete(outcome);
+        });
+        return result;
+    }
+
+    private void release(Object hold) {
+        if (holds.remove(hold) && holds.isEmpty()) {
+            applyChanges();
+            requestRound();
+        }
     }
 
     public SettingsAdoption adoption() {
@@ -117,17 +153,24 @@ public final class SettingsModule implements ServerModule {
     private void observe(StateReader snapshot) {
         synchronized (this) {
             state = SettingsState.of(snapshot);
-            SettingsExchange current = exchange;
-            if (current == null) {
+            if (exchange == null) {
                 return;
             }
-            Map<String, String> changed = current.settings(state).values();
-            if (!changed.equals(values)) {
-                values = changed;
-                current.local().apply(changed);
-            }
+            applyChanges();
         }
         requestRound();
+    }
+
+    private synchronized void applyChanges() {
+        SettingsExchange current = exchange;
+        if (current == null) {
+            return;
+        }
+        Map<String, String> changed = current.settings(state).values();
+        if (!changed.equals(values)) {
+            values = changed;
+            current.local().apply(changed);
+        }
     }
 
     private void requestRound() {
@@ -143,7 +186,7 @@ public final class SettingsModule implements ServerModule {
     private void round() {
         SettingsExchange current = exchange;
         // A server without settings runs no timer.
-        if (current == null || (state.equals(SettingsState.EMPTY) && values.isEmpty())) {
+        if (current == null || !holds.isEmpty() || (state.equals(SettingsState.EMPTY) && values.isEmpty())) {
             return;
         }
         outdated = sending;

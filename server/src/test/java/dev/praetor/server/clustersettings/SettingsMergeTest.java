@@ -104,7 +104,8 @@ class SettingsMergeTest {
         SettingsState restored = new SettingsState(null, null, SettingsTable.formatExport(Map.of("key", "1")));
         SettingsFile empty = file("a=-");
 
-        SettingsUpdate update = restored.updateTo(SettingsMerge.adopt(restored.with(empty, _ -> true), empty), _ -> true);
+        SettingsUpdate update =
+                restored.updateTo(SettingsMerge.adopt(restored.with(empty, _ -> true), empty), _ -> true);
 
         assertThat(update).isNotNull();
         assertThat(update.export()).isEmpty();

@@ -3,6 +3,7 @@ package dev.praetor.server.clustersettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.backup.SharedSchedule;
 import dev.praetor.model.feature.Feature;
@@ -289,6 +290,46 @@ class SettingsModuleTest {
         order.getFirst().close();
         settle();
         assertThat(List.of(first.applied, second.applied, source.applied)).containsOnly(Map.of(CIDRS, "new"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void reloadBeforeAnAdoptionDoesNotFallBackToAnotherServersValue(int position) {
+        start();
+        TestServer source = leaderFirst().get(position);
+        configure(leaderFirst().get(2 - position), Map.of());
+        configure(source, Map.of(SCHEDULE, "new"));
+        Agent outdated = configure(leaderFirst().get(1), Map.of(SCHEDULE, "old"));
+
+        Reply<Void> held = source.node.clusterSettings().holdEdits(() -> new PendingReply<Void>(() -> {}));
+        Agent reloaded = configure(source, Map.of());
+        assertThat(List.of(reloaded.applied, outdated.applied)).containsOnly(Map.of(SCHEDULE, "new"));
+
+        assertThat(adopt(source)).containsExactly(new Outcome.Success<>(Map.of()));
+        held.cancel();
+        settle();
+        assertThat(List.of(reloaded.applied, outdated.applied)).containsOnly(Map.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void editAppliesAfterAnAdoptionFailsOrIsCanceled(boolean canceled) {
+        try (TestServer server = new TestServer()) {
+            configure(server, Map.of(CIDRS, "old"));
+            PendingReply<Void> adoption = new PendingReply<>(() -> {});
+            Reply<Void> held = server.node.clusterSettings().holdEdits(() -> adoption);
+            Agent reloaded = configure(server, Map.of(CIDRS, "new"));
+
+            if (canceled) {
+                held.cancel();
+            } else {
+                adoption.fail(new IllegalStateException("no leader"));
+            }
+            server.advance(Duration.ofSeconds(5));
+
+            assertThat(reloaded.applied).isEqualTo(Map.of(CIDRS, "new"));
+            assertThat(server.node.clusterSettings().isStored(CIDRS)).isTrue();
+        }
     }
 
     @Test

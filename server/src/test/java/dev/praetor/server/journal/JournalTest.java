@@ -185,7 +185,8 @@ class JournalTest {
         try (JournalFixture fixture = new JournalFixture(HistorySettings.IN_MEMORY, null)) {
             StoredSettings removed =
                     StoredSettings.NONE.withValues(Map.of(), Map.of(HistorySettings.EXCLUDE_PREFIXES, Removal.REMOVED));
-            fixture.apply(SettingsStateModule.UPDATE_SETTINGS, new SettingsUpdate(removed, "", StoredSettings.NONE, ""));
+            fixture.apply(
+                    SettingsStateModule.UPDATE_SETTINGS, new SettingsUpdate(removed, "", StoredSettings.NONE, ""));
             Exclusions exclusions = new Exclusions(List.of("app/"));
 
             exclusions.follow(fixture.state());
