@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Envoy's substitutions in header values and access logs, such as {@code %REQ(x-id)%}, from the resource {@code operators.txt}. */
+/** Envoy's substitutions in header values and access logs, such as {@code %REQ(x-id)%}, from {@code operators.txt}. */
 public final class CommandOperators {
     private static final Pattern SUBSTITUTION = Pattern.compile("%%|%([A-Z0-9_]++)((?:\\(.*?\\))?(?::[0-9]++)?)%");
     private static final Map<String, Pattern> ARGUMENTS = load();

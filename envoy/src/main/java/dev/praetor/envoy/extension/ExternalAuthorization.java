@@ -1,6 +1,7 @@
 package dev.praetor.envoy.extension;
 
 import dev.praetor.base.Lists;
+import dev.praetor.envoy.common.EnvoyRanges;
 import dev.praetor.envoy.common.ListenerOptions;
 import dev.praetor.envoy.outbound.RouteCheck;
 import dev.praetor.envoy.type.Message;
@@ -23,6 +24,9 @@ final class ExternalAuthorization {
             "contains",
             "SafeRegex",
             "safe_regex.regex");
+
+    /** The default size of Envoy's connection buffers. */
+    private static final long DEFAULT_BODY_BYTES = 1 << 20;
 
     private ExternalAuthorization() {}
 
@@ -59,37 +63,29 @@ final class ExternalAuthorization {
                 backend.definition());
     }
 
+    /** Corrects values instead of rejecting them, because a TCP service ignores these options and works with any. */
     private static Message httpOptions(Arguments config) {
         Arguments body = config.object("WithRequestBody");
-        Long maxBytes = body.number("MaxRequestBytes");
-        if (config.has("WithRequestBody") && (maxBytes == null || maxBytes < 1)) {
-            throw body.invalid("MaxRequestBytes", "a positive number is required");
-        }
-        Message buffering = Message.of("max_request_bytes", maxBytes)
+        Long maxBytes = EnvoyRanges.count(Objects.requireNonNullElse(body.number("MaxRequestBytes"), 0L));
+        Message buffering = Message.of("max_request_bytes", Objects.requireNonNullElse(maxBytes, DEFAULT_BODY_BYTES))
                 .with("allow_partial_message", body.flag("AllowPartialMessage"))
                 .with("pack_as_bytes", body.flag("PackAsBytes"));
         return Message.of(
                         "metadata_context_namespaces",
                         Lists.concat(config.strings("MetadataContextNamespaces"), List.of("consul")))
                 .with("clear_route_cache", config.flag("ClearRouteCache"))
-                .with("status_on_error.code", status(config))
+                .with("status_on_error.code", status(config.number("StatusOnError")))
                 .withIf(config.has("WithRequestBody"), "with_request_body", buffering);
     }
 
-    /** Zero means unset. Decoding names the codes that Envoy knows, and leaves the others as numbers. */
-    private static @Nullable Long status(Arguments config) {
-        Long code = config.number("StatusOnError");
-        if (code == null || code == 0) {
+    /** Returns null, for Envoy's 403, unless Envoy knows the code. Decoding leaves the others as numbers. */
+    private static @Nullable Long status(@Nullable Long code) {
+        if (code == null || code < 100 || code > 599) {
             return null;
         }
-        if (Message.of("code", code)
-                .encode("envoy.type.v3.HttpStatus")
-                .decode()
-                .string("code")
-                .isEmpty()) {
-            throw config.invalid("StatusOnError", code + " is not an HTTP status code that Envoy knows");
-        }
-        return code;
+        Message decoded =
+                Message.of("code", code).encode("envoy.type.v3.HttpStatus").decode();
+        return decoded.string("code").isEmpty() ? null : code;
     }
 
     private static Message httpService(Arguments service, Backends.Backend backend) {

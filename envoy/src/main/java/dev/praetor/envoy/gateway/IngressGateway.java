@@ -87,18 +87,16 @@ public final class IngressGateway {
             Host host = new Host(routes, domains.claim(hostNames(service)));
             GatewayTLSSDSConfig sds =
                     service.tls() == null ? null : service.tls().sds();
-            boolean shared = sds == null || sds.certResource().isEmpty();
-            // Envoy rejects a server name that two filter chains have, and a wildcard that is not a first label.
-            List<String> names = withoutPorts(Lists.orEmpty(service.hosts())).stream()
-                    .filter(name -> !shared && !name.equals(WILDCARD) && serverNames.add(name.toLowerCase(Locale.ROOT)))
-                    .toList();
-            if (host.domains().isEmpty() || (!shared && names.isEmpty())) {
-                gateway.manifest()
-                        .warn("service " + GoQuote.quote(service.name()) + " gets no traffic on port " + listener.port()
-                                + ", because its hosts are invalid or belong to another service");
-            } else if (sds == null || shared) {
+            if (host.domains().isEmpty()) {
+                warnOfNoTraffic(service, listener);
+            } else if (sds == null || sds.certResource().isEmpty()) {
                 sharedHosts.add(host);
             } else {
+                List<String> names = claimServerNames(service, serverNames);
+                if (names.isEmpty()) {
+                    warnOfNoTraffic(service, listener);
+                    continue;
+                }
                 String name = sharedRoutes + "_" + service.name();
                 ownCertificates.add(new OwnCertificate(name, names, sds));
                 gateway.manifest().add(new VirtualHosts(name, List.of(host)));
@@ -119,6 +117,19 @@ public final class IngressGateway {
                         sharedHosts.isEmpty() ? "" : sharedRoutes,
                         tls,
                         filters));
+    }
+
+    /** Envoy rejects a server name that two filter chains have, and a wildcard without a domain. */
+    private static List<String> claimServerNames(IngressService service, Set<String> taken) {
+        return withoutPorts(Lists.orEmpty(service.hosts())).stream()
+                .filter(name -> !name.equals(WILDCARD) && taken.add(name.toLowerCase(Locale.ROOT)))
+                .toList();
+    }
+
+    private void warnOfNoTraffic(IngressService service, IngressListener listener) {
+        gateway.manifest()
+                .warn("service " + GoQuote.quote(service.name()) + " gets no traffic on port " + listener.port()
+                        + ", because its hosts are invalid or belong to another service");
     }
 
     private static List<String> hostNames(IngressService service) {

@@ -14,7 +14,6 @@ import java.util.Optional;
 
 /** Finds the mistakes in one route for which Envoy would reject all routes of a listener. */
 public final class RouteCheck {
-    private static final int MAX_HEADER_BYTES = EnvoyRanges.MAX_HEADER_BYTES;
     private static final int MAX_ADDED_HEADERS = 1000;
     private static final int MAX_PARAMETER_BYTES = 1024;
 
@@ -72,10 +71,10 @@ public final class RouteCheck {
      * @throws UnavailableException if the name or value is invalid
      */
     public static void addedHeader(String name, String value) {
-        requireSize("the name of a header", name, MAX_HEADER_BYTES);
+        requireSize("the name of a header", name, EnvoyRanges.MAX_HEADER_BYTES);
         modifiedHeader(name);
         String subject = "the value of the header " + GoQuote.quote(name);
-        requireSize(subject, value, MAX_HEADER_BYTES);
+        requireSize(subject, value, EnvoyRanges.MAX_HEADER_BYTES);
         if (!EnvoyRanges.isHeaderText(value)) {
             throw UnavailableException.failed(subject + " has a line break or a null character");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.envoy.resource.ResourceType;
 import dev.praetor.envoy.resource.UnavailableException;
+import dev.praetor.envoy.sidecar.EntryCheck;
 import dev.praetor.envoy.testing.ProxyResources;
 import dev.praetor.envoy.testing.Scenario;
 import java.util.Collections;
@@ -88,6 +89,27 @@ class ExtensionsTest {
     void httpAuthorizationHasADefaultTimeout() {
         assertThat(listener(proxy("web", AUTHZ.formatted("", "127.0.0.1:80")), "public"))
                 .contains("timeout=PT1S");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        tcp  | 499 | 0  | envoy.filters.network.ext_authz | max_request_bytes
+        http | 499 | 0  | max_request_bytes=1048576       | status_on_error
+        http | 503 | 10 | code=ServiceUnavailable         | max_request_bytes=1048576
+        """)
+    void httpOptionsOfAuthorizationNeverStopAListener(
+            String protocol, int status, int maxBytes, String present, String absent) {
+        Scenario scenario = Scenario.ofSteps("""
+            {"config": {"Kind": "service-defaults", "Name": "web", "Protocol": "%s", "EnvoyExtensions": [
+              {"Name": "builtin/ext-authz", "Arguments": {"Config": {"GrpcService": {"Target": {"URI": "127.0.0.1:80"}},
+                "StatusOnError": %d, "WithRequestBody": {"MaxRequestBytes": %d}}}}]}},
+            {"service": {"Name": "web", "Port": 80, "Connect": {"SidecarService": {"Port": 21000}}}}
+            """.formatted(protocol, status, maxBytes));
+
+        assertThat(EntryCheck.errors(scenario.entries().getFirst())).isEmpty();
+        assertThat(listener(new ProxyResources(scenario, "web-sidecar-proxy"), "public"))
+                .contains(present)
+                .doesNotContain(absent);
     }
 
     @Test
