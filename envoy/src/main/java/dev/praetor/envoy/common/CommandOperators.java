@@ -1,5 +1,6 @@
 package dev.praetor.envoy.common;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.envoy.resource.UnavailableException;
 import dev.praetor.envoy.type.Message;
 import java.io.IOException;
@@ -30,7 +31,9 @@ public final class CommandOperators {
         switch (format) {
             case String text -> requireText(subject, text);
             case Message object -> require(subject, object.fields());
-            case Map<?, ?> object -> object.values().forEach(member -> require(subject, member));
+            case Map<?, ?> object ->
+                object.forEach(
+                        (key, member) -> require(subject + "[" + GoQuote.quote(String.valueOf(key)) + "]", member));
             case List<?> list -> list.forEach(element -> require(subject, element));
             case null, default -> {}
         }

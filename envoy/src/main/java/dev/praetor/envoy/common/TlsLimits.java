@@ -105,7 +105,8 @@ public final class TlsLimits {
         String minimum = Collections.max(
                 List.of(version(server.tlsMinVersion(), TLS_1_2), version(client.tlsMinVersion(), TLS_1_2)));
         if (version.compareTo(minimum) < 0) {
-            return "the minimum version " + minimum + " is above the maximum version " + version;
+            return "the minimum version " + minimum + " is above the maximum version " + version
+                    + (minimum.equals(TLS_1_2) ? " (TLSMinVersion defaults to " + TLS_1_2 + ")" : "");
         }
         List<String> serverCurves = Objects.requireNonNullElse(curves(server, client, false), ENVOY_CURVES);
         List<String> clientCurves = Objects.requireNonNullElse(curves(client, server, false), ENVOY_CURVES);

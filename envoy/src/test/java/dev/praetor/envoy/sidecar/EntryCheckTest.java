@@ -36,8 +36,10 @@ final class EntryCheckTest {
         mesh | "TLS": {"Incoming": {"ECDHCurves": ["P-384"]}, "Outgoing": {"ECDHCurves": ["P-256"]}} | [P-384] and [P-256] share no curve
         mesh | "TLS": {"Incoming": {"ECDHCurves": ["X25519MLKEM768"], "TLSMaxVersion": "TLSv1_2"}} | share no curve for TLSv1_2
         mesh | "TLS": {"Incoming": {"TLSMinVersion": "TLSv1_3"}, "Outgoing": {"TLSMaxVersion": "TLSv1_2"}} | version TLSv1_3 is above the maximum version TLSv1_2
+        mesh | "TLS": {"Incoming": {"TLSMaxVersion": "TLSv1_1"}} | TLSv1_1 (TLSMinVersion defaults to TLSv1_2)
         mesh | "TLS": {"Outgoing": {"CipherSuites": ["TLS_RSA_WITH_AES_128_CBC_SHA"], "TLSMaxVersion": "TLSv1_2"}} | share no ECDSA suite
         proxy-defaults | "AccessLogs": {"Enabled": true, "TextFormat": "100%"} | AccessLogs.TextFormat has a % at offset 3
+        proxy-defaults | "AccessLogs": {"Enabled": true, "JSONFormat": "{\\"a\\": \\"%PROTOCOL%\\", \\"b\\": \\"%PROTO%\\"}"} | JSONFormat["b"] has a % at offset 0
         proxy-defaults | "Config": {"bind_port": 65536} | Config.bind_port 65536 is not between 0 and 65535
         service-defaults | "Expose": {"Paths": [{"ListenerPort": -1}]} | Expose.Paths: ListenerPort -1
         ingress-gateway | "Listeners": [{"Port": 70000}] | port 70000 is not between
