@@ -70,6 +70,7 @@ import dev.praetor.cli.command.operator.AutopilotSetConfigCommand;
 import dev.praetor.cli.command.operator.AutopilotStateCommand;
 import dev.praetor.cli.command.operator.DoctorCommand;
 import dev.praetor.cli.command.operator.FeatureSetCommand;
+import dev.praetor.cli.command.operator.FinishUpgradeCommand;
 import dev.praetor.cli.command.operator.RaftListPeersCommand;
 import dev.praetor.cli.command.operator.RaftRecoverCommand;
 import dev.praetor.cli.command.operator.RaftRemovePeerCommand;
@@ -271,6 +272,7 @@ final class Commands {
                   Feature gates switch Consul's experimental features, which Praetor lacks.
                 """, subcommandHelp("operator feature"));
             case "operator feature set" -> new FeatureSetCommand();
+            case "operator finish-upgrade" -> new FinishUpgradeCommand();
             case "operator raft" -> new GroupCommand("""
                 Usage: praetor operator raft <subcommand> [options]
 

@@ -23,6 +23,7 @@ final class JsonFormatTest {
             connect redirect-traffic, event, force-leave, history erase, init, intention create, intention delete, join,
             join-token delete, kv delete, kv import, kv put, leave, login, logout, operator autopilot set-config,
             operator feature set,
+            operator finish-upgrade,
             operator raft recover, operator raft remove-peer, operator raft transfer-leader, peering delete,
             peering establish, reload, rollback, services deregister, services export, services register, setup dns,
             setup grpc, snapshot restore, tls ca rotate\

@@ -35,7 +35,7 @@ public final class AgentlessMethods {
             Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
-            Routing.write(),
+            Routing.ticketedWrite(),
             ClusterRegistrationCodec.INSTANCE,
             Codecs.BOOL);
 
@@ -45,7 +45,7 @@ public final class AgentlessMethods {
             Feature.AGENTLESS,
             PermissionRules.of(check(SERVICE, WRITE)),
             RateClass.WRITE,
-            Routing.write(),
+            Routing.ticketedWrite(),
             ClusterDeregistrationCodec.INSTANCE,
             Codecs.BOOL);
 

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AllMethods {
 
+    /** Precedes a method's name if the write has a ticket, so that a server that would ignore the ticket rejects it. */
+    public static final String TICKETED = "Ticketed.";
+
     private static final Map<String, Method<?, ?>> BY_NAME = Stream.of(
                     AclMethods.class,
                     AgentlessMethods.class,
@@ -57,6 +60,15 @@ public final class AllMethods {
     /** Returns the method with a name such as {@code KVS.Apply}, or null if there is none. */
     public static @Nullable Method<?, ?> find(String name) {
         return BY_NAME.get(name);
+    }
+
+    /** Like {@link #find}, for a name on the wire, which may start with {@link #TICKETED}. */
+    public static @Nullable Method<?, ?> findOnWire(String name) {
+        if (!name.startsWith(TICKETED)) {
+            return find(name);
+        }
+        Method<?, ?> method = find(name.substring(TICKETED.length()));
+        return method != null && method.routing().ticketed() ? method : null;
     }
 
     public static List<Method<?, ?>> list() {

@@ -51,7 +51,7 @@ public final class CatalogMethods {
             PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE), check(MESH, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("catalog.register").withClientCounter("catalog_register"),
-            Routing.write(),
+            Routing.ticketedWrite(),
             RegisterRequestCodec.INSTANCE,
             new NothingCodec());
 
@@ -62,7 +62,7 @@ public final class CatalogMethods {
             PermissionRules.of(check(NODE, WRITE), check(SERVICE, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("catalog.deregister").withClientCounter("catalog_deregister"),
-            Routing.write(),
+            Routing.ticketedWrite(),
             DeregisterRequestCodec.INSTANCE,
             new NothingCodec());
 

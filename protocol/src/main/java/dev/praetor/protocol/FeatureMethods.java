@@ -1,6 +1,10 @@
 package dev.praetor.protocol;
 
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.FinishUpgradeRequest;
+import dev.praetor.model.feature.FinishUpgradeRequestCodec;
 import dev.praetor.model.feature.SupportedFeatures;
 import dev.praetor.model.feature.SupportedFeaturesCodec;
 import dev.praetor.model.request.DCSpecificRequest;
@@ -8,7 +12,7 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 import java.util.List;
 
-/** The RPC methods of the feature gate. They need no token. */
+/** The RPC methods of the feature gate. */
 public final class FeatureMethods {
 
     /** Lists the features that every server supports, sorted by name. */
@@ -30,6 +34,16 @@ public final class FeatureMethods {
             Routing.open(_ -> ""),
             DCSpecificRequestCodec.INSTANCE,
             SupportedFeaturesCodec.INSTANCE);
+
+    /** Enables the features that an upgrade alone leaves off. Returns false if they were already in use. */
+    public static final Method<FinishUpgradeRequest, Boolean> FINISH_UPGRADE = new Method<>(
+            "Praetor.FinishUpgrade",
+            Feature.RECEIPTS,
+            PermissionRules.of(PermissionRule.require(Resource.OPERATOR, Access.WRITE)),
+            RateClass.WRITE,
+            Routing.write(),
+            FinishUpgradeRequestCodec.INSTANCE,
+            Codecs.BOOL);
 
     private FeatureMethods() {}
 }

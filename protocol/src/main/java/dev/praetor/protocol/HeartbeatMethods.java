@@ -79,6 +79,7 @@ public final class HeartbeatMethods {
                     null,
                     request -> request.writeRequest().token(),
                     null,
+                    false,
                     false));
 
     private HeartbeatMethods() {}

@@ -39,7 +39,7 @@ public final class KvMethods {
             PermissionRules.of(check(KEY, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("kvs.apply"),
-            Routing.write(),
+            Routing.ticketedWrite(),
             KVSRequestCodec.INSTANCE,
             Codecs.BOOL);
 
@@ -80,7 +80,7 @@ public final class KvMethods {
             PermissionRules.of(requireOnKey(WRITE, request -> request.dirEnt().key())),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("kvs.apply"),
-            Routing.write(),
+            Routing.ticketedWrite(),
             ExpiringKeyRequestCodec.INSTANCE,
             Codecs.BOOL);
 

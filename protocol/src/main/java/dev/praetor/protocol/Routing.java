@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param primary selects requests that always go to the primary datacenter; {@code null} if there are none
  * @param repeatable whether a request may be sent again although a server may have received it, because it does no
  *     harm if it runs twice or late. Every read is repeatable
+ * @param ticketed whether a write gets a ticket, so that its first agent can repeat it. Its endpoint must propose at most
+ *     one command for the caller
  */
 public record Routing<Q>(
         Kind kind,
@@ -25,14 +27,15 @@ public record Routing<Q>(
         @Nullable Function<? super Q, QueryOptions> options,
         @Nullable Function<? super Q, String> token,
         @Nullable PrimaryForwarding<Q> primary,
-        boolean repeatable) {
+        boolean repeatable,
+        boolean ticketed) {
 
     private Routing(
             Kind kind,
             Function<? super Q, String> datacenter,
             @Nullable Function<? super Q, QueryOptions> options,
             @Nullable Function<? super Q, String> token) {
-        this(kind, datacenter, options, token, null, options != null);
+        this(kind, datacenter, options, token, null, options != null, false);
     }
 
     /** Which server may handle a request. */
@@ -115,12 +118,18 @@ public record Routing<Q>(
 
     /** Returns a copy that extracts the token differently. */
     Routing<Q> withToken(Function<? super Q, String> otherToken) {
-        return new Routing<>(kind, datacenter, options, otherToken, primary, repeatable);
+        return new Routing<>(kind, datacenter, options, otherToken, primary, repeatable, ticketed);
     }
 
     /** Returns a copy whose requests are {@link #repeatable}. */
     public Routing<Q> harmlessToRepeat() {
-        return new Routing<>(kind, datacenter, options, token, primary, true);
+        return new Routing<>(kind, datacenter, options, token, primary, true, ticketed);
+    }
+
+    /** Like {@link #write()}, for a write that is {@link #ticketed}. */
+    public static <Q extends AddressedWrite> Routing<Q> ticketedWrite() {
+        Routing<Q> write = write();
+        return new Routing<>(write.kind, write.datacenter, null, write.token, null, false, true);
     }
 
     /**
@@ -136,7 +145,8 @@ public record Routing<Q>(
                 options,
                 token,
                 new PrimaryForwarding<>(condition, withDatacenter, false),
-                repeatable);
+                repeatable,
+                ticketed);
     }
 
     /**
@@ -146,12 +156,24 @@ public record Routing<Q>(
     public Routing<Q> onlyInPrimary(
             PrimaryForwarding.Condition<? super Q> condition, BiFunction<? super Q, String, Q> withDatacenter) {
         return new Routing<>(
-                kind, datacenter, options, token, new PrimaryForwarding<>(condition, withDatacenter, true), repeatable);
+                kind,
+                datacenter,
+                options,
+                token,
+                new PrimaryForwarding<>(condition, withDatacenter, true),
+                repeatable,
+                ticketed);
     }
 
     /** Returns the query options of a read, or {@code null} for other requests. */
     public @Nullable QueryOptions optionsOf(Q request) {
         return options == null ? null : options.apply(request);
+    }
+
+    /** Returns whether a request stays in a datacenter. */
+    public boolean targets(String local, Q request) {
+        String target = datacenter.apply(request);
+        return target.isEmpty() || target.equals(local);
     }
 
     /** Returns whether any server's state can satisfy the request. */

@@ -26,7 +26,7 @@ public final class SessionMethods {
             PermissionRules.of(check(SESSION, WRITE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("session.apply"),
-            Routing.write(),
+            Routing.ticketedWrite(),
             SessionRequestCodec.INSTANCE,
             Codecs.STRING);
 

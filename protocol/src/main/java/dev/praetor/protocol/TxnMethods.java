@@ -38,7 +38,7 @@ public final class TxnMethods {
                     filter(SERVICE)),
             RateClass.WRITE,
             MethodMetrics.NONE.withTimer("txn.apply"),
-            Routing.write(),
+            Routing.ticketedWrite(),
             TxnRequestCodec.INSTANCE,
             TxnResponseCodec.INSTANCE);
 

@@ -18,6 +18,7 @@ import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.dispatch.Deduplication;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.dispatch.StreamTokens;
@@ -40,6 +41,7 @@ import dev.praetor.server.route.RemoteLeader;
 import dev.praetor.server.route.ServerClient;
 import dev.praetor.server.route.ServerRouter;
 import dev.praetor.server.route.StreamAdmission;
+import dev.praetor.server.route.TicketRouter;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.server.settings.ServerTimings;
 import dev.praetor.server.snapshot.GuardedSnapshots;
@@ -134,7 +136,8 @@ final class RequestRouting implements Router, AutoCloseable {
         tokens = settings.acl().enabled() ? createTokenResolver() : TokenResolver.OFF;
         agentTokens = new HeldTokens(tokens, hold, () -> !consensus.members().isEmpty());
         guard = new GuardedCalls(tokens, this::hasInitialTokens);
-        dispatch = new ServerRouter(
+        Deduplication deduplication = new Deduplication(consensus::snapshot);
+        Router placed = new ServerRouter(
                 services,
                 placement,
                 links == null || forwarded == null
@@ -144,7 +147,14 @@ final class RequestRouting implements Router, AutoCloseable {
                 guard,
                 applied,
                 writes.phase(),
+                deduplication,
                 observer);
+        // The only server of a cluster has nowhere to repeat its own writes.
+        dispatch = new TicketRouter(
+                placed,
+                settings.datacenter(),
+                () -> Reply.of(consensus.members().size() > 1 ? deduplication.base() : 0),
+                hold);
     }
 
     /**
@@ -159,6 +169,7 @@ final class RequestRouting implements Router, AutoCloseable {
      *       because they depend on the target datacenter.
      *   <li>The feature gate rejects a method that some server lacks. It precedes forwarding, so that the error names
      *       the old servers even if the leader is one of them.
+     *   <li>{@link TicketRouter} gives a write a ticket unless it has one, and repeats it if its outcome is unknown.
      *   <li>{@link ServerRouter} forwards the RPC, or resolves its token and calls the endpoint. An endpoint's writes
      *       then pass the {@link WriteChain}.
      * </ol>

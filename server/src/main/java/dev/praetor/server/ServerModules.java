@@ -71,6 +71,7 @@ final class ServerModules {
         GatewayModule gateways = new GatewayModule();
         Path raftDirectory = ConsensusFactories.directory(settings);
         all = List.of(
+                new FeatureModule(extensions.relay() != null),
                 clusterSettings,
                 new ClockModule(tools.expiry()),
                 new EventModule(),
@@ -92,7 +93,6 @@ final class ServerModules {
                 probes,
                 new CoordinateModule(),
                 new EnrollmentModule(),
-                new FeatureModule(),
                 new FederationModule(),
                 new FollowModule(history.journal()),
                 new HealthModule(),

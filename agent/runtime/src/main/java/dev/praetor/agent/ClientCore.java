@@ -42,7 +42,9 @@ import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.CallTimes;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.PingedBases;
 import dev.praetor.server.route.ServerClient;
+import dev.praetor.server.route.TicketRouter;
 import dev.praetor.server.snapshot.SnapshotClient;
 import java.util.List;
 import java.util.Random;
@@ -106,10 +108,18 @@ record ClientCore(
                 new ServerRebalancer(() -> List.of(health), new PeerClient(connectionPool), timers, random);
         rebalancer.start();
         ServerClient direct = new ServerClient(connectionPool, health, times, time.clock());
-        // An RPC passes ClientReads, ThrottledRouter, ConsulPeering and ClientRouter. A read that a stream serves
-        // sends no RPC, so it must not count against the rate limit; a peering call that goes over gRPC must.
+        // An RPC passes ClientReads, ThrottledRouter, ConsulPeering, TicketRouter and ClientRouter. A read that a
+        // stream serves sends no RPC, so it must not count against the rate limit; a peering call that goes over gRPC
+        // must.
+        Router held = new ClientRouter(direct, hold);
+        PingedBases bases = new PingedBases(held, gossip.servers()::areConsul, time.clock());
         ConsulPeering peering = new ConsulPeering(
-                new ClientRouter(direct, hold), gossip.servers()::areConsul, dialer, servers, times, timers);
+                new TicketRouter(held, datacenter, bases, hold),
+                gossip.servers()::areConsul,
+                dialer,
+                servers,
+                times,
+                timers);
         Router router = new ThrottledRouter(
                 peering, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, time.clock());
         RemoteTokenResolver tokens = new RemoteTokenResolver(

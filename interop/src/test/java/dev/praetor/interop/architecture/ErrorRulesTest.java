@@ -81,6 +81,8 @@ final class ErrorRulesTest {
                         "HealthView",
                         "InsecureCall",
                         "SnapshotMessages",
+                        // This unwraps an error that the leader has recorded.
+                        "TicketRouter",
                         // These simulate the network.
                         "MemoryCalls",
                         "MsgpackRouter");

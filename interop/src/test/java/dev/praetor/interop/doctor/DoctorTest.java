@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -157,6 +160,38 @@ final class DoctorTest {
     }
 
     @Test
+    @Cures(Problem.UPGRADE_UNFINISHED)
+    void upgradedCluster() throws Exception {
+        Node s1 = node("server-one")
+                .configure("role", "server = true\nbootstrap = true\nserver_rejoin_age_max = \"876000h\"");
+        unpackReleasedServer(s1.file("data"));
+        s1.start();
+        node("s2").configure("role", "server = true").retryJoin(s1).start();
+
+        Fix upgrade = s1.doctor().finds(Problem.UPGRADE_UNFINISHED, "finish-upgrade");
+        assertThat(upgrade.run()).startsWith("Finished the upgrade");
+        upgrade.clears();
+        assertThat(s1.doctor().prepare("operator", "finish-upgrade")).isEqualTo("The upgrade is already finished");
+    }
+
+    private static void unpackReleasedServer(Path data) throws IOException {
+        String prefix = "server/";
+        try (ZipInputStream zip = new ZipInputStream(
+                Objects.requireNonNull(DoctorTest.class.getResourceAsStream("/released/first.zip")))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                // The gossip files hold a key that the other server lacks.
+                if (!entry.isDirectory()
+                        && entry.getName().startsWith(prefix)
+                        && !entry.getName().contains("/serf/")) {
+                    Path file = data.resolve(entry.getName().substring(prefix.length()));
+                    Files.createDirectories(file.getParent());
+                    Files.write(file, zip.readAllBytes());
+                }
+            }
+        }
+    }
+
+    @Test
     @Cures({
         Problem.NO_SERVER_KNOWN,
         Problem.NOT_JOINED,
@@ -184,6 +219,11 @@ final class DoctorTest {
         s2.start();
         waiting.clears();
         alone.clears();
+        // A new cluster has no upgrade to finish.
+        eventually(() -> assertThat(doctor.report())
+                .extracting(Finding::id)
+                .contains("quorum")
+                .doesNotContain("upgrade"));
 
         ThrowingRunnable startElection = () -> {
             if (doctor.report().stream().anyMatch(finding -> finding.message().startsWith("The leader is"))) {

@@ -130,6 +130,9 @@ final class RollingUpgradeTest {
         }
         assertKeyExpires();
         assertClusterOwnsRegistration();
+        eventually("the upgrade to be finished")
+                .until(() -> client.put("/v1/praetor/finish-upgrade", "").statusCode() == 200);
+        transferLeadership(second);
         assertNothingIsLost();
         compareReplicas(first, servers);
     }

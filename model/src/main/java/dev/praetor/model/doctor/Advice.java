@@ -110,6 +110,8 @@ public record Advice(Situation situation) {
                 write("Start any stopped servers, finish any upgrade, and run: praetor operator raft verify. If no"
                         + " majority agrees, see \"When no majority agrees\" in replica-check.md");
             case VERSIONS_DIFFER -> "Finish the upgrade one server at a time; check each with: praetor version";
+            case UPGRADE_UNFINISHED ->
+                write("Once you no longer need to downgrade the servers, run: praetor operator finish-upgrade");
             case GOSSIP_ISOLATED ->
                 "Check that this agent and the servers can reach each other's gossip port (8301, TCP and UDP), and"
                         + " read this agent's log";

@@ -27,6 +27,7 @@ public record Finding(
             "leader",
             "quorum",
             "versions",
+            "upgrade",
             "settings",
             "clock",
             "disk",

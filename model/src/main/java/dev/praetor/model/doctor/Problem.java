@@ -55,6 +55,7 @@ public enum Problem {
     VOTERS_DOWN("quorum", "warn"),
     TOO_FEW_SERVERS("quorum", "warn"),
     VERSIONS_DIFFER("versions", "warn"),
+    UPGRADE_UNFINISHED("upgrade", "warn"),
     STANDBY("migration", "warn"),
     TAKEOVER_UNVERIFIED("migration", "warn"),
     /** The Consul servers that have stopped. The same holds for the next one. */
@@ -132,6 +133,7 @@ public enum Problem {
                 cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
             case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, TOO_FEW_SERVERS, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();
+            case UPGRADE_UNFINISHED -> cause.meansNoLeader() || cause == VOTERS_DOWN || cause == VERSIONS_DIFFER;
             case CA_EXPIRING -> cause == CA_ROTATION_UNFINISHED;
             // Only a leader that is in charge saves snapshots, and a restarted server sees no reports without one.
             case BACKUP_OVERDUE, NO_BACKUP ->

@@ -22,6 +22,12 @@ import org.jspecify.annotations.Nullable;
 public enum ErrorCode {
     /** The request had no effect, so even a write can be retried. */
     NO_LEADER("No cluster leader", "No cluster leader: *"),
+    /** The write may or may not have been applied. Only a write with a ticket can be sent again. */
+    OUTCOME_UNKNOWN("leadership lost while committing log", ErrorMessages.OUTCOME_UNKNOWN + "*"),
+    /** The cluster cannot deduplicate the write, so this attempt had no effect. */
+    TICKET_EXPIRED(ErrorMessages.TICKET_EXPIRED),
+    /** The receipt of a repeated write holds a rejection. The original error follows. */
+    RECORDED_REJECTION(ErrorMessages.RECORDED_REJECTION + "*"),
     NO_PATH_TO_DATACENTER("No path to datacenter"),
     INDEX_NOT_APPLIED("Timed out waiting for min-index *"),
     RATE_LIMITED(

@@ -10,6 +10,12 @@ public final class ErrorMessages {
     /** Added once for each hop. */
     public static final String FORWARDED = "rpc error making call: ";
 
+    public static final String OUTCOME_UNKNOWN = "The write may or may not have been applied: ";
+
+    public static final String TICKET_EXPIRED = "The write's ticket has expired";
+
+    public static final String RECORDED_REJECTION = "The write was rejected: ";
+
     private static final Pattern PREFIX = Pattern.compile(String.join(
             "|",
             FORWARDED,

@@ -77,6 +77,9 @@ public record Feature(String name) {
     /** Client agents that send heartbeats instead of gossiping. */
     public static final Feature HEARTBEATS = new Feature("heartbeats");
 
+    /** The receipts that make everyday writes safe to repeat. */
+    public static final Feature RECEIPTS = new Feature("receipts");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }

@@ -20,6 +20,7 @@ public final class Features {
             Feature.MIGRATION_CHECK,
             Feature.MIGRATION_LOG,
             Feature.PEERING,
+            Feature.RECEIPTS,
             Feature.SERVICE_LIST,
             Feature.SETTINGS,
             Feature.SETTINGS_ADOPT,

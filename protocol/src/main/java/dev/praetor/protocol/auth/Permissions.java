@@ -6,6 +6,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.WriteOrigin;
+import dev.praetor.model.request.Ticket;
 import dev.praetor.protocol.PermissionRule;
 import dev.praetor.protocol.PermissionRules;
 import dev.praetor.protocol.RpcException;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param token the stored token that grants these permissions; {@code null} if there is none
  * @param client the origin of a write, for its history
  * @param certifiedNode the node whose certificate came with a write, if this server received it; otherwise empty
+ * @param ticket the identity of a write, as it enters the log
  */
 public record Permissions(
         Authorizer authorizer,
@@ -28,7 +30,8 @@ public record Permissions(
         boolean nonBlocking,
         @Nullable TokenSummary token,
         WriteOrigin client,
-        String certifiedNode) {
+        String certifiedNode,
+        @Nullable Ticket ticket) {
 
     /** The permissions of every request when ACLs are disabled. */
     public static final Permissions UNLIMITED = new Permissions(Authorizer.everything(), "");
@@ -41,17 +44,22 @@ public record Permissions(
     }
 
     public Permissions(Authorizer authorizer, String accessorId, boolean nonBlocking, @Nullable TokenSummary token) {
-        this(authorizer, accessorId, nonBlocking, token, WriteOrigin.UNKNOWN, "");
+        this(authorizer, accessorId, nonBlocking, token, WriteOrigin.UNKNOWN, "", null);
     }
 
     /** Returns a copy for a write from the given origin. */
     public Permissions from(WriteOrigin origin, String certified) {
-        return new Permissions(authorizer, accessorId, nonBlocking, token, origin, certified);
+        return new Permissions(authorizer, accessorId, nonBlocking, token, origin, certified, ticket);
+    }
+
+    /** Returns a copy for a write that must be applied at most once. */
+    public Permissions with(Ticket newTicket) {
+        return new Permissions(authorizer, accessorId, nonBlocking, token, client, certifiedNode, newTicket);
     }
 
     /** Returns a copy that makes a blocking query return immediately. */
     public Permissions asNonBlocking() {
-        return new Permissions(authorizer, accessorId, true, token, client, certifiedNode);
+        return new Permissions(authorizer, accessorId, true, token, client, certifiedNode, ticket);
     }
 
     /** Whether the request carried a token. Only then does the response report ACL filtering (http-api.md 1.3). */

@@ -15,6 +15,8 @@ import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.Tombstone;
 import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.receipt.Receipts;
+import dev.praetor.state.receipt.Skipped;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.system.Counter;
 import dev.praetor.state.system.Extinction;
@@ -71,11 +73,14 @@ record Growth(long bytes, Kind kind) {
         List<Change<?>> changes = applied.changes().changes();
         boolean health = changes.stream().anyMatch(change -> change.after() instanceof HealthCheck)
                 && changes.stream().allMatch(Growth::addsNoData);
-        return new Growth(trial.snapshot().heapBytes() - state.heapBytes(), health ? Kind.HEALTH : Kind.DATA);
+        return new Growth(
+                Receipts.bytesWithout(trial.snapshot()) - Receipts.bytesWithout(state),
+                health ? Kind.HEALTH : Kind.DATA);
     }
 
     private static boolean isFailure(@Nullable Object result) {
         return result instanceof ApplyError
+                || result instanceof Skipped
                 || Boolean.FALSE.equals(result)
                 || (result instanceof TxnResponse response && response.errors() != null);
     }

@@ -23,6 +23,7 @@ import dev.praetor.server.members.ServerMember;
 import dev.praetor.state.Staging;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.receipt.Receipts;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.table.TableVersion;
 import java.time.Duration;
@@ -86,7 +87,7 @@ public final class StoreQuota {
             smallest = findSmallest(now);
             cached = smallest;
         }
-        return new StoreUsage(raft.snapshot().heapBytes(), smallest.capacity(), smallest.server());
+        return new StoreUsage(Receipts.bytesWithout(raft.snapshot()), smallest.capacity(), smallest.server());
     }
 
     /**
@@ -150,7 +151,7 @@ public final class StoreQuota {
 
     /** Reads the state under the lock, so that a command is always counted as in flight or as applied. */
     private synchronized boolean claim(long bytes, long limit, int divisor) {
-        boolean fits = inFlight + bytes <= (limit - raft.snapshot().heapBytes()) / divisor;
+        boolean fits = inFlight + bytes <= (limit - Receipts.bytesWithout(raft.snapshot())) / divisor;
         if (fits) {
             inFlight += bytes;
         }

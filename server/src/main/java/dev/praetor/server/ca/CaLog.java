@@ -93,7 +93,8 @@ final class CaLog {
                 throw consensus.leadership().leading()
                         ? new RpcException(code, reason)
                         : new NotLeaderException(reason);
-            case Submission.Unknown _ -> throw new RpcException("leadership lost while committing log");
+            case Submission.Unknown _ ->
+                throw new RpcException(ErrorCode.OUTCOME_UNKNOWN, "leadership lost while committing log");
         });
     }
 }

@@ -7,14 +7,22 @@ import dev.praetor.protocol.RpcException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The RPC methods that a server implements, by name. Modules add them while the server starts. Thread-safe. */
 public final class Services {
 
     private final Map<String, Registered<?, ?>> methods = new ConcurrentHashMap<>();
 
-    /** A method and its implementation. */
-    public record Registered<Q, R>(Method<Q, R> method, ServiceMethod<Q, R> service) {}
+    /**
+     * A method and its implementation.
+     *
+     * @param ticketed builds responses from receipts; null if the method takes no ticket
+     */
+    public record Registered<Q, R>(
+            Method<Q, R> method,
+            ServiceMethod<Q, R> service,
+            @Nullable TicketedWrite<Q, R> ticketed) {}
 
     /**
      * Returns the implementation of a method.
@@ -59,7 +67,8 @@ public final class Services {
             permissions.enforce(method.permissions(), request);
             return service.call(request, permissions);
         };
-        if (methods.put(method.name(), new Registered<>(method, enforcing)) != null) {
+        TicketedWrite<Q, R> ticketed = service instanceof TicketedWrite<Q, R> write ? write : null;
+        if (methods.put(method.name(), new Registered<>(method, enforcing, ticketed)) != null) {
             throw new IllegalArgumentException("method registered twice: " + method.name());
         }
         return this;

@@ -5,6 +5,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.NotLeaderException;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.history.Author;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
@@ -16,7 +17,9 @@ import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.command.Stamp;
 import dev.praetor.state.precondition.Precondition;
+import dev.praetor.state.receipt.Skipped;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -27,27 +30,28 @@ public final class Proposals {
 
     private final CheckedConsensus consensus;
     private final CheckedConsensus.Proposer proposer;
-    private final Author author;
+    private final Stamp stamp;
 
     /** Creates proposals that history attributes to the cluster; see {@link #by}. */
     public Proposals(CheckedConsensus consensus) {
-        this(consensus, command -> consensus.apply(command, Consensus.ANY_TERM), Author.CLUSTER);
+        this(consensus, command -> consensus.apply(command, Consensus.ANY_TERM), Stamp.of(Author.CLUSTER));
     }
 
-    private Proposals(CheckedConsensus consensus, CheckedConsensus.Proposer proposer, Author author) {
+    private Proposals(CheckedConsensus consensus, CheckedConsensus.Proposer proposer, Stamp stamp) {
         this.consensus = consensus;
         this.proposer = proposer;
-        this.author = author;
+        this.stamp = stamp;
     }
 
-    /** Returns proposals that history attributes to the caller of a request. */
+    /** Returns proposals that history attributes to the caller of a request, and that carry its ticket. */
     public Proposals by(Permissions caller) {
         return by(caller, Author.REQUEST);
     }
 
     /** Like {@link #by(Permissions)}, with another of the causes in {@link Author}. */
     public Proposals by(Permissions caller, String cause) {
-        return new Proposals(consensus, proposer, Authors.of(caller, cause));
+        return new Proposals(
+                consensus, proposer, Stamp.of(Authors.of(caller, cause)).with(caller.ticket()));
     }
 
     /**
@@ -57,7 +61,7 @@ public final class Proposals {
      * @param write must propose only through its argument, and must not call this method again
      */
     public <T> Reply<T> holding(Precondition precondition, Object request, Function<Proposals, Reply<T>> write) {
-        return consensus.holding(precondition, request, held -> write.apply(new Proposals(consensus, held, author)));
+        return consensus.holding(precondition, request, held -> write.apply(new Proposals(consensus, held, stamp)));
     }
 
     /**
@@ -116,16 +120,24 @@ public final class Proposals {
         } catch (CommandRejectedException tooLarge) {
             return Reply.failed(RpcException.from(tooLarge));
         }
-        return proposer.propose(command.by(author)).map(submission -> switch (submission) {
+        return proposer.propose(command.stamped(stamp)).map(submission -> switch (submission) {
             case Submission.Applied applied -> requireSuccess(applied, errorPrefix);
             case Submission.NotAccepted notAccepted -> throw toException(notAccepted, errorPrefix);
-            case Submission.Unknown unknown -> throw new RpcException(errorPrefix + LEADERSHIP_LOST);
+            case Submission.Unknown unknown ->
+                throw RpcException.prefixed(errorPrefix, ErrorCode.OUTCOME_UNKNOWN, LEADERSHIP_LOST);
         });
     }
 
     private static Submission.Applied requireSuccess(Submission.Applied applied, String errorPrefix) {
         if (applied.result() instanceof ApplyError(ErrorCode code, String message)) {
             throw RpcException.prefixed(errorPrefix, code, message);
+        }
+        // The endpoint must not continue as if its own request had been applied.
+        if (applied.result() instanceof Skipped skipped) {
+            throw skipped == Skipped.EXPIRED
+                    ? new RpcException(ErrorCode.TICKET_EXPIRED, ErrorMessages.TICKET_EXPIRED)
+                    : new RpcException(
+                            ErrorCode.OUTCOME_UNKNOWN, ErrorMessages.OUTCOME_UNKNOWN + "another attempt came first");
         }
         return applied;
     }

@@ -13,6 +13,7 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.request.Ticket;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.Applied;
@@ -22,6 +23,7 @@ import dev.praetor.state.catalog.ListChecksInState;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
+import dev.praetor.state.receipt.Skipped;
 import dev.praetor.state.schema.Schema;
 import java.time.Duration;
 import java.util.List;
@@ -119,8 +121,11 @@ public final class FlapDamper extends ForwardingConsensus {
         StateSnapshot state = snapshot();
         DampedWrite write = new DampedWrite(table, state, leadership.term(), clock.nanoTime());
         Command damped = CheckReports.replace(command, write::damp);
+        Ticket ticket = command.ticket();
+        // A repeat needs a receipt even if it changes nothing, because its original could still be applied.
+        boolean skippable = write.holds() && (ticket == null || !ticket.repeat());
         // A trial of KV operations could be as large as a recursive delete.
-        Reply<Submission> reply = write.holds() && !CheckReports.touchesKeys(damped)
+        Reply<Submission> reply = skippable && !CheckReports.touchesKeys(damped)
                 ? applyIfChanging(damped, state, leadership.term())
                 : super.apply(damped, expectedTerm);
         return reply.then(submission -> {
@@ -173,6 +178,7 @@ public final class FlapDamper extends ForwardingConsensus {
     private static boolean succeeded(Submission submission) {
         return submission instanceof Submission.Applied applied
                 && !(applied.result() instanceof ApplyError)
+                && !(applied.result() instanceof Skipped)
                 && !(applied.result() instanceof TxnResponse response && response.errors() != null);
     }
 

@@ -31,7 +31,8 @@ public final class StampingConsensus extends ForwardingConsensus {
                 millis,
                 authored == null ? Author.CLUSTER : authored.author(),
                 leadership().term(),
-                nodeName);
+                nodeName,
+                command.ticket());
         return super.apply(command.stamped(stamp), expectedTerm);
     }
 }

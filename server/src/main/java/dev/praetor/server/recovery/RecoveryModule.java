@@ -9,8 +9,10 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.doctor.Advice;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.Observation;
+import dev.praetor.model.doctor.Problem;
 import dev.praetor.model.doctor.Situation;
 import dev.praetor.model.doctor.Situation.Fact;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.replicas.ReplicaReport;
@@ -247,6 +249,16 @@ public final class RecoveryModule implements ServerModule {
         return all.map(_ -> SettingsCheck.of(reports, skipped));
     }
 
+    /** Receipts are of use only to a cluster that serves requests and outlives a server. */
+    private boolean isUpgradeUnfinished(ServerContext context) {
+        return directory != null
+                && !migrating
+                && context.consensus().members().size() > 1
+                && (context.consensus().leadership().leading()
+                        || context.consensus().hasCaughtUp())
+                && !context.features().isOpen(Feature.RECEIPTS);
+    }
+
     private List<Observation> observe(ServerContext context, StatusClient servers, StatusSurvey survey) {
         Instant now = Instant.ofEpochMilli(context.clock().wallMillis());
         RaftPosition position = servers.position();
@@ -285,6 +297,10 @@ public final class RecoveryModule implements ServerModule {
                             context.pools().lan().members(),
                             raftPeers)
                     .ifPresent(findings::add);
+            if (isUpgradeUnfinished(context)) {
+                findings.add(Problem.UPGRADE_UNFINISHED.observed(
+                        "A write fails if its server does, because the feature \"receipts\" is not in use yet"));
+            }
         }
         return findings;
     }

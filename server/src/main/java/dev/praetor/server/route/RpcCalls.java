@@ -5,8 +5,10 @@ import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.CatalogResponse;
+import dev.praetor.model.request.Ticket;
 import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackException;
+import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -17,6 +19,7 @@ import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RejectedCallException;
 import dev.praetor.server.dispatch.Services;
 import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles RPCs on the server port: looks up the method, decodes the request and passes it to the router. Thread-safe.
@@ -41,18 +44,23 @@ public final class RpcCalls implements CallHandler {
         }
         Method<?, ?> found;
         try {
-            found = services.find(method).method();
+            Method<?, ?> declared = AllMethods.findOnWire(method);
+            found = services.find(declared == null ? method : declared.name()).method();
         } catch (RpcException unknown) {
             return Reply.failed(new RejectedCallException(String.valueOf(unknown.getMessage())));
         }
         try {
-            return call(found, body, origin);
+            Ticket ticket = TicketEnvelope.ticket(body);
+            if (!method.equals(found.name()) && ticket == null) {
+                throw new RpcException("The request for " + method + " has no ticket");
+            }
+            return call(found, ticket == null ? body : TicketEnvelope.body(body), origin, ticket);
         } catch (RpcException | MsgpackException | MemoryLimitException rejection) {
             return Reply.failed(rejection);
         }
     }
 
-    private <Q, R> Reply<byte[]> call(Method<Q, R> method, byte[] body, CallOrigin origin) {
+    private <Q, R> Reply<byte[]> call(Method<Q, R> method, byte[] body, CallOrigin origin, @Nullable Ticket ticket) {
         DecodeBudget budget = DecodeBudget.forRequest();
         Q request = CallBodies.decode(body, method.requestCodec(), budget);
         InetAddress sender = origin.address().getAddress();
@@ -61,10 +69,11 @@ public final class RpcCalls implements CallHandler {
                 method.routing().options() == null
                         ? origins.verify(origin.client(), sender, origin.certifiedNode())
                         : WriteOrigin.UNKNOWN,
-                origin.certifiedNode());
+                origin.certifiedNode(),
+                ticket);
         return memory.run(
                         budget.spent(), method.routing().optionsOf(request), () -> router.call(method, request, caller))
-                .map(response -> response.writeIndex() != 0 && IndexEnvelope.isRequestedBy(request)
+                .map(response -> response.writeIndex() != 0 && (ticket != null || IndexEnvelope.isRequestedBy(request))
                         ? IndexEnvelope.wrap(response.writeIndex(), encode(method, response))
                         : encode(method, response));
     }

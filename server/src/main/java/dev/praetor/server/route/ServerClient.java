@@ -7,9 +7,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
-import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.Ticket;
 import dev.praetor.model.wire.MsgpackException;
+import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.OperatorMethods;
@@ -73,6 +74,7 @@ public final class ServerClient {
     }
 
     private static final String CALL_ERROR_PREFIX = ErrorMessages.FORWARDED;
+    private static final String ABANDONED = "timed out, because the server stopped responding";
     private static final String CONNECT_ERROR_PREFIX = "rpc error getting client: ";
 
     /** The wait time of a repeated blocking query that has none left. Zero would select the default. */
@@ -111,7 +113,19 @@ public final class ServerClient {
      */
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller, Router router) {
         Function<Q, Reply<RpcResponse<R>>> repeat = remaining -> router.call(method, remaining, caller);
+        if (hasTicket(method, caller)) {
+            // Only the ticket's issuer repeats a write, because it must know about every unknown outcome.
+            return callOr(method, request, caller, _ -> Reply.failed(unknown(ABANDONED)));
+        }
         return callOr(method, request, caller, method.routing().repeatable() ? repeat : null);
+    }
+
+    private static boolean hasTicket(Method<?, ?> method, Caller caller) {
+        return caller.ticket() != null && method.routing().ticketed();
+    }
+
+    private static RpcException unknown(@Nullable String reason) {
+        return new RpcException(ErrorCode.OUTCOME_UNKNOWN, CALL_ERROR_PREFIX + ErrorMessages.OUTCOME_UNKNOWN + reason);
     }
 
     /**
@@ -132,7 +146,7 @@ public final class ServerClient {
         Routing<Q> routing = method.routing();
         QueryOptions options = routing.optionsOf(request);
         Reply<RpcResponse<R>> reply =
-                send(server, method, body, options == null ? caller.client() : WriteOrigin.UNKNOWN, times.of(options));
+                send(server, method, body, options == null ? caller : Caller.SELF, times.of(options));
         String datacenter = routing.datacenter().apply(request);
         boolean viaLeader = routing.kind() == Routing.Kind.LEADER
                 && !routing.acceptsStale(request)
@@ -160,11 +174,21 @@ public final class ServerClient {
     }
 
     private <R> Reply<RpcResponse<R>> send(
-            ServerAddress server, Method<?, R> method, byte[] body, WriteOrigin origin, Duration timeout) {
-        Reply<byte[]> sent = client.callFor(origin, server, method.name(), body, timeout);
+            ServerAddress server, Method<?, R> method, byte[] body, Caller caller, Duration timeout) {
+        Ticket ticket = caller.ticket();
+        boolean ticketed = hasTicket(method, caller);
+        Reply<byte[]> sent = client.callFor(
+                caller.client(),
+                server,
+                ticketed ? AllMethods.TICKETED + method.name() : method.name(),
+                ticket == null ? body : TicketEnvelope.wrap(ticket, body),
+                timeout);
         PendingReply<RpcResponse<R>> response = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
-            Outcome<RpcResponse<R>> result = toOutcome(method, outcome);
+            Outcome<RpcResponse<R>> result =
+                    ticketed && outcome instanceof Outcome.Failure<byte[]>(CallFailedException failed) && failed.sent()
+                            ? new Outcome.Failure<>(unknown(failed.getMessage()))
+                            : toOutcome(method, outcome);
             if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }

@@ -5,6 +5,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.Ticket;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
@@ -12,12 +13,15 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.server.dispatch.Deduplication;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.phase.PhaseGate;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +43,7 @@ public record ServerRouter(
         GuardedCalls guard,
         AppliedIndex applied,
         PhaseGate phase,
+        Deduplication deduplication,
         CallObserver observer)
         implements Router {
 
@@ -53,11 +58,22 @@ public record ServerRouter(
         } catch (RpcException rejection) {
             return Reply.failed(rejection);
         }
-        ServiceMethod<Q, R> service = method.routing().options() != null
-                        || caller.client().equals(WriteOrigin.UNKNOWN)
-                ? registered.service()
-                : (write, permissions) ->
-                        registered.service().call(write, permissions.from(caller.client(), caller.certifiedNode()));
+        Ticket ticket = caller.ticket();
+        if (ticket != null && method.equals(StatusMethods.PING)) {
+            return Reply.of(
+                    RpcResponse.written(method.replyCodec().zero(), phase.isActive() ? deduplication.base() : 0));
+        }
+        if (ticket != null
+                && !(method.routing().ticketed() && method.routing().targets(placement.datacenter(), request))) {
+            // The ticket would be lost on the way.
+            return Reply.failed(Deduplication.expired());
+        }
+        ServiceMethod<Q, R> endpoint = ticket == null ? registered.service() : deduplicated(registered, ticket);
+        ServiceMethod<Q, R> service =
+                method.routing().options() != null || caller.client().equals(WriteOrigin.UNKNOWN)
+                        ? endpoint
+                        : (write, permissions) ->
+                                endpoint.call(write, permissions.from(caller.client(), caller.certifiedNode()));
         Supplier<Reply<RpcResponse<R>>> local = () -> {
             if (!phase.serves(method, request)) {
                 throw new TryAgainException(ErrorCode.NO_LEADER, PhaseGate.INACTIVE);
@@ -70,7 +86,7 @@ public record ServerRouter(
             }
             Reply<RpcResponse<R>> reply =
                     observer.serve(method, request, () -> callLocally(service, method.routing(), request));
-            return IndexEnvelope.isRequestedBy(request) ? reply.map(this::withWriteIndex) : reply;
+            return ticket != null || IndexEnvelope.isRequestedBy(request) ? reply.map(this::withWriteIndex) : reply;
         };
         ServerClient leaderClient = leader;
         return placement.dispatch(
@@ -82,6 +98,12 @@ public record ServerRouter(
                     observer.leftDatacenter();
                     return datacenters.call(datacenter, method, request, caller);
                 });
+    }
+
+    private <Q, R> ServiceMethod<Q, R> deduplicated(Services.Registered<Q, R> registered, Ticket ticket) {
+        Function<? super Q, String> token =
+                Objects.requireNonNull(registered.method().routing().token());
+        return (write, permissions) -> deduplication.call(registered, write, permissions, ticket, token.apply(write));
     }
 
     /** An endpoint that skipped its write reports no index. The latest applied index then covers the write. */

@@ -2,6 +2,7 @@ package dev.praetor.state.command;
 
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.Author;
+import dev.praetor.model.request.Ticket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,10 @@ public record Command(
     /** Returns a copy with an author. A command without one is attributed to the cluster. */
     public Command by(Author author) {
         return stamped(Stamp.of(author));
+    }
+
+    public @Nullable Ticket ticket() {
+        return stamp == null ? null : stamp.ticket();
     }
 
     public Command stamped(Stamp newStamp) {

@@ -5,6 +5,7 @@ import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.replicas.Checkpoint;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.model.request.Ticket;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Applied;
 import dev.praetor.state.ChangeSet;
@@ -19,6 +20,8 @@ import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.lifecycle.TouchedSubjects;
 import dev.praetor.state.mesh.VirtualIpStore;
 import dev.praetor.state.modules.StateModules;
+import dev.praetor.state.receipt.Receipts;
+import dev.praetor.state.receipt.Skipped;
 import dev.praetor.state.replay.Replay;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.schema.TableDescriptor;
@@ -135,7 +138,7 @@ public final class StateMachine {
             snapshot();
             return failed(raftIndex, command.type(), failure);
         }
-        if (!applied.changes().isEmpty()) {
+        if (!applied.changes().isEmpty() || command.ticket() != null) {
             sinceCheckpoint.add(new Entry(raftIndex, command));
         }
         if (sinceCheckpoint.size() == MAX_SINCE_CHECKPOINT) {
@@ -173,6 +176,20 @@ public final class StateMachine {
         index = clientIndex(raftIndex);
         published = null;
         transaction.begin(index);
+        Ticket ticket = command.ticket();
+        if (ticket == null) {
+            return run(command);
+        }
+        Skipped skipped = Receipts.check(transaction, floor, ticket);
+        if (skipped != null) {
+            return new Applied(skipped, ChangeSet.EMPTY);
+        }
+        Applied applied = run(command);
+        Receipts.add(transaction, ticket, command.request(), applied.result());
+        return applied;
+    }
+
+    private Applied run(Command command) {
         try {
             Feature feature = command.type().feature();
             if (feature.isGated()) {

@@ -19,6 +19,7 @@ import dev.praetor.state.migration.ReplayStateModule;
 import dev.praetor.state.operator.AutopilotStateModule;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.query.PreparedQueryStateModule;
+import dev.praetor.state.receipt.Receipts;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.settings.SettingsStateModule;
 import dev.praetor.state.system.SystemStateModule;
@@ -46,6 +47,7 @@ public final class StateModules {
             MigrationStateModule.MODULE,
             PeeringStateModule.MODULE,
             PreparedQueryStateModule.MODULE,
+            Receipts.MODULE,
             ReplayStateModule.MODULE,
             SessionStateModule.MODULE,
             SettingsStateModule.MODULE,

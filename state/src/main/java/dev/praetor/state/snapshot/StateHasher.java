@@ -52,7 +52,7 @@ public final class StateHasher {
             if (!cursor.next()) {
                 return false;
             }
-            table.codec().write(cursor.value(), out);
+            table.codec().writeCompared(cursor.value(), out);
             return true;
         }
     }

@@ -18,6 +18,11 @@ public interface RowCodec<R> {
      */
     R read(MsgpackReader in);
 
+    /** Writes the parts of a row that the replica check compares. */
+    default void writeCompared(R row, MsgpackWriter out) {
+        write(row, out);
+    }
+
     /** Adapts a model codec. */
     static <R> RowCodec<R> of(Codec<R> codec) {
         return of((row, out) -> codec.writeMsgpack(row, out), codec::readMsgpack);

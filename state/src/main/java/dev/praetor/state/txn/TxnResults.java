@@ -28,6 +28,18 @@ public final class TxnResults extends AbstractList<TxnResult> {
 
     TxnResults() {}
 
+    /** Returns results that were decoded. */
+    public static TxnResults copyOf(List<TxnResult> rows) {
+        TxnResults results = new TxnResults();
+        rows.forEach(results::add);
+        return results;
+    }
+
+    /** Returns whether a result is a range, which can be of any size. */
+    public boolean hasRange() {
+        return parts.stream().anyMatch(Range.class::isInstance);
+    }
+
     @Override
     public boolean add(TxnResult result) {
         return parts.add(new Row(result));

@@ -13,8 +13,9 @@ public record LimitedCalls(CallHandler handler, RpcRateLimiter limiter) implemen
     @Override
     public Reply<byte[]> call(String method, byte[] body, CallOrigin origin) {
         // The handler rejects unknown methods without decoding anything.
-        Method<?, ?> declared = AllMethods.find(method);
-        RpcException error = declared == null ? null : limiter.check(method, declared.rateClass(), origin.from());
+        Method<?, ?> declared = AllMethods.findOnWire(method);
+        RpcException error =
+                declared == null ? null : limiter.check(declared.name(), declared.rateClass(), origin.from());
         return error == null ? handler.call(method, body, origin) : Reply.failed(error);
     }
 }

@@ -7,7 +7,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
@@ -15,9 +15,10 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
+import org.jspecify.annotations.Nullable;
 
 /** Deregisters a cluster-owned instance or check. Their definitions go with the catalog rows. */
-record AgentlessDeregister(Proposals proposals) implements ServiceMethod<ClusterDeregistration, Boolean> {
+record AgentlessDeregister(Proposals proposals) implements TicketedWrite<ClusterDeregistration, Boolean> {
 
     @Override
     public Reply<RpcResponse<Boolean>> call(ClusterDeregistration request, Permissions permissions) {
@@ -47,5 +48,10 @@ record AgentlessDeregister(Proposals proposals) implements ServiceMethod<Cluster
                     OwnedPermissions.requireCheck(permissions, latest, checkId);
                 })
                 .map(applied -> RpcResponse.written(true, applied.index()));
+    }
+
+    @Override
+    public Boolean responseTo(@Nullable Object result, Permissions permissions) {
+        return true;
     }
 }

@@ -18,7 +18,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.agentless.CheckTracker;
-import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
@@ -36,6 +36,7 @@ import dev.praetor.state.lifecycle.AgentlessCommands;
 import dev.praetor.state.table.Names;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * have.
  */
 record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tracker, VirtualIpActivation virtualIps)
-        implements ServiceMethod<ClusterRegistration, Boolean> {
+        implements TicketedWrite<ClusterRegistration, Boolean> {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.agentless");
 
@@ -86,6 +87,11 @@ record AgentlessRegister(String datacenter, Proposals proposals, CheckTracker tr
                     }
                     return RpcResponse.written(true, applied.index());
                 });
+    }
+
+    @Override
+    public Boolean responseTo(@Nullable Object result, Permissions permissions) {
+        return true;
     }
 
     /** The reply cannot be canceled, because the checks count toward the limit until the outcome is known. */

@@ -8,14 +8,15 @@ import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
+import org.jspecify.annotations.Nullable;
 
 /** Deregisters a service, a check or a whole node. Succeeds even if it does not exist. */
-public record CatalogDeregister(Proposals proposals) implements ServiceMethod<DeregisterRequest, Nothing> {
+public record CatalogDeregister(Proposals proposals) implements TicketedWrite<DeregisterRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(DeregisterRequest request, Permissions permissions) {
@@ -41,5 +42,10 @@ public record CatalogDeregister(Proposals proposals) implements ServiceMethod<De
                         permissions,
                         state -> CatalogPermissions.require(permissions, request, state))
                 .map(applied -> RpcResponse.written(Nothing.INSTANCE, applied.index()));
+    }
+
+    @Override
+    public Nothing responseTo(@Nullable Object result, Permissions permissions) {
+        return Nothing.INSTANCE;
     }
 }

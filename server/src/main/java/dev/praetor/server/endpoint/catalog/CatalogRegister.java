@@ -14,7 +14,7 @@ import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
@@ -29,11 +29,12 @@ import dev.praetor.state.table.StateReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Registers a node, a service and checks in one command (semantics.md 4.1, http-api.md 2.3.1). */
 public record CatalogRegister(
         Proposals proposals, VirtualIpActivation virtualIps, BooleanSupplier agentlessReserved, Membership members)
-        implements ServiceMethod<RegisterRequest, Nothing> {
+        implements TicketedWrite<RegisterRequest, Nothing> {
 
     @Override
     public Reply<RpcResponse<Nothing>> call(RegisterRequest request, Permissions permissions) {
@@ -53,6 +54,11 @@ public record CatalogRegister(
         return virtualIps
                 .after(written, VirtualIpActivation.usesMesh(prepared.service()))
                 .map(applied -> RpcResponse.written(Nothing.INSTANCE, applied.index()));
+    }
+
+    @Override
+    public Nothing responseTo(@Nullable Object result, Permissions permissions) {
+        return Nothing.INSTANCE;
     }
 
     private void requireNoIdConflict(RegisterRequest request, StateSnapshot state) {

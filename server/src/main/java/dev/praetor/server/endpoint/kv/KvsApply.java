@@ -5,18 +5,19 @@ import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.modules.MessageType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes or deletes a key, or deletes a tree. Returns whether a conditional operation succeeded; a plain set or delete
  * returns false (wire-rpc.md section 5). Acquiring a key during its lock delay returns false for any session, without
  * proposing a command (semantics.md 2.6, 2.9).
  */
-public record KvsApply(Proposals proposals, LockDelays lockDelays) implements ServiceMethod<KVSRequest, Boolean> {
+public record KvsApply(Proposals proposals, LockDelays lockDelays) implements TicketedWrite<KVSRequest, Boolean> {
 
     private static final String DELETE_TREE = "delete-tree";
     private static final String LOCK = "lock";
@@ -38,8 +39,17 @@ public record KvsApply(Proposals proposals, LockDelays lockDelays) implements Se
                 Responses.NO_TOKEN);
         return proposals
                 .by(permissions)
-                .propose(MessageType.KVS, command, "raft apply failed: ")
-                .map(applied -> RpcResponse.written(
-                        applied.result() instanceof Boolean succeeded && succeeded, applied.index()));
+                .propose(MessageType.KVS, command, errorPrefix())
+                .map(applied -> RpcResponse.written(responseTo(applied.result(), permissions), applied.index()));
+    }
+
+    @Override
+    public Boolean responseTo(@Nullable Object result, Permissions permissions) {
+        return Boolean.TRUE.equals(result);
+    }
+
+    @Override
+    public String errorPrefix() {
+        return "raft apply failed: ";
     }
 }

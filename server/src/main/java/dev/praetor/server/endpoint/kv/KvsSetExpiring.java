@@ -8,12 +8,13 @@ import dev.praetor.model.kv.SetExpiringKey;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.kv.KeyTtlCommands;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a key with a TTL. The log holds the deadline, so leader changes and restarts do not move it. */
-record KvsSetExpiring(Proposals proposals, Clock clock) implements ServiceMethod<ExpiringKeyRequest, Boolean> {
+record KvsSetExpiring(Proposals proposals, Clock clock) implements TicketedWrite<ExpiringKeyRequest, Boolean> {
 
     @Override
     public Reply<RpcResponse<Boolean>> call(ExpiringKeyRequest request, Permissions permissions) {
@@ -31,7 +32,17 @@ record KvsSetExpiring(Proposals proposals, Clock clock) implements ServiceMethod
                         KeyTtlCommands.SET_EXPIRING_KEY,
                         new SetExpiringKey(
                                 RestoredCas.translate(request.dirEnt(), proposals.state()), request.cas(), deadline),
-                        "raft apply failed: ")
-                .map(applied -> RpcResponse.written(Boolean.TRUE.equals(applied.result()), applied.index()));
+                        errorPrefix())
+                .map(applied -> RpcResponse.written(responseTo(applied.result(), permissions), applied.index()));
+    }
+
+    @Override
+    public Boolean responseTo(@Nullable Object result, Permissions permissions) {
+        return Boolean.TRUE.equals(result);
+    }
+
+    @Override
+    public String errorPrefix() {
+        return "raft apply failed: ";
     }
 }

@@ -12,7 +12,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.SessionRules;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.StoredPermissions;
@@ -25,6 +25,7 @@ import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates or destroys a session. New IDs are generated here, so that the log carries them.
@@ -34,7 +35,7 @@ import java.util.function.Supplier;
  */
 public record SessionApply(
         Consensus consensus, Proposals proposals, SessionExpiry expiry, Supplier<String> newId, Duration minTtl)
-        implements ServiceMethod<SessionRequest, String> {
+        implements TicketedWrite<SessionRequest, String> {
 
     private static final String CREATE = "create";
     private static final String DESTROY = "destroy";
@@ -47,6 +48,24 @@ public record SessionApply(
             case DESTROY -> destroy(request, permissions);
             default -> throw new RpcException("Invalid session operation \"" + request.op() + "\"");
         };
+    }
+
+    @Override
+    public String responseTo(@Nullable Object result, Permissions permissions) {
+        if (!(result instanceof String id)) {
+            return "";
+        }
+        // Without a timer, the session would never expire.
+        Session created = new GetSession(id).run(consensus.snapshot()).value();
+        if (created != null) {
+            expiry.renew(created);
+        }
+        return id;
+    }
+
+    @Override
+    public String errorPrefix() {
+        return ERROR_PREFIX;
     }
 
     private Reply<RpcResponse<String>> create(SessionRequest request, Permissions permissions) {

@@ -1,14 +1,13 @@
 package dev.praetor.server.endpoint.txn;
 
 import dev.praetor.base.reply.Reply;
-import dev.praetor.consensus.Submission;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.SharedNodeRules;
@@ -18,11 +17,13 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.txn.DryRun;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a write transaction atomically. Failed operations are reported in the response and do not fail the call. */
-public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
+public final class TxnApply implements TicketedWrite<TxnRequest, TxnResponse> {
 
     private static final String GET = "get";
+    private static final String ERROR_PREFIX = "raft apply failed: ";
 
     private final Proposals proposals;
     private final TransactionRules rules;
@@ -56,6 +57,16 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
         return virtualIps.after(written, usesMesh);
     }
 
+    @Override
+    public TxnResponse responseTo(@Nullable Object result, Permissions permissions) {
+        return visible(response(result), permissions);
+    }
+
+    @Override
+    public String errorPrefix() {
+        return ERROR_PREFIX;
+    }
+
     private static Reply<RpcResponse<TxnResponse>> write(
             Proposals proposals, TxnRequest command, TransactionRules.Prepared prepared, Permissions permissions) {
         if (!prepared.errors().isEmpty()) {
@@ -67,8 +78,8 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
         }
         return proposals
                 .by(permissions)
-                .propose(MessageType.TXN, command, "raft apply failed: ")
-                .map(applied -> RpcResponse.written(visible(response(applied), permissions), applied.index()));
+                .propose(MessageType.TXN, command, ERROR_PREFIX)
+                .map(applied -> RpcResponse.written(visible(response(applied.result()), permissions), applied.index()));
     }
 
     /** Whether an operation's result can be much larger than the operation. A check's result has its service's tags. */
@@ -91,10 +102,10 @@ public final class TxnApply implements ServiceMethod<TxnRequest, TxnResponse> {
         }
     }
 
-    private static TxnResponse response(Submission.Applied applied) {
-        if (applied.result() instanceof TxnResponse response) {
+    private static TxnResponse response(@Nullable Object result) {
+        if (result instanceof TxnResponse response) {
             return response;
         }
-        throw new RpcException("unexpected result of a transaction: " + applied.result());
+        throw new RpcException("unexpected result of a transaction: " + result);
     }
 }

@@ -33,6 +33,10 @@ public final class PraetorEndpoints {
                 .query(READ)
                 .returns(String[].class)
                 .handler(new ListFeatures(api));
+        routes.put("/v1/praetor/finish-upgrade", "Enable the features that prevent a downgrade")
+                .query(DATACENTER)
+                .returns(boolean.class)
+                .handler(new FinishUpgrade(calls));
         routes.get("/v1/praetor/backup", "List the status of scheduled snapshots")
                 .query(READ)
                 .returns(BackupStatus[].class)

@@ -1,0 +1,11 @@
+package dev.praetor.model.feature;
+
+import dev.praetor.model.request.AddressedWrite;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.Inline;
+
+/** Requests the first use of the features that an upgrade alone leaves off. */
+@GoStruct("FinishUpgradeRequest")
+public record FinishUpgradeRequest(
+        String datacenter, @Inline WriteRequest writeRequest) implements AddressedWrite {}

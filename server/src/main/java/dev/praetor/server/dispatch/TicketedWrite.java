@@ -1,0 +1,21 @@
+package dev.praetor.server.dispatch;
+
+import dev.praetor.protocol.auth.Permissions;
+import org.jspecify.annotations.Nullable;
+
+/** Implements a method whose routing is {@linkplain dev.praetor.protocol.Routing#ticketed ticketed}. */
+public interface TicketedWrite<Q, R> extends ServiceMethod<Q, R> {
+
+    /**
+     * Returns the response to a command that was applied. For a repeat, this replaces everything that the endpoint does
+     * after its proposal, which may have been canceled with the original.
+     *
+     * @param result the state machine's result, which is not a rejection
+     */
+    R responseTo(@Nullable Object result, Permissions permissions);
+
+    /** Returns the text that precedes the state machine's rejections. */
+    default String errorPrefix() {
+        return "";
+    }
+}
