@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -23,6 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class MonitoringFilesTest {
     private static final Pattern METRIC = Pattern.compile("\\b(?:consul|praetor|process|go)_\\w+");
+    private static final String CLIENT_METRIC = "consul_dns_outage_reads";
+    private static final String TELEMETRY =
+            "-hcl=telemetry { prometheus_retention_time = \"10m\", disable_hostname = true }";
 
     @TempDir
     private Path directory;
@@ -36,13 +40,10 @@ final class MonitoringFilesTest {
         assertThat(alerts).contains("consul_server_isLeader");
         // This one has a series only while a server differs. ReplicaDoctorTest finds it on a running server.
         assertThat(alerts.remove("consul_praetor_replica_differs")).isTrue();
+        assertThat(alerts.remove(CLIENT_METRIC)).isTrue();
         assertThat(dashboard).contains("consul_raft_commitTime");
         List<String> flags = List.of(
-                "-server",
-                "-bootstrap",
-                "-node=monitored",
-                "-data-dir=" + directory.resolve("data"),
-                "-hcl=telemetry { prometheus_retention_time = \"10m\", disable_hostname = true }");
+                "-server", "-bootstrap", "-node=monitored", "-data-dir=" + directory.resolve("data"), TELEMETRY);
         try (TestAgent server = TestAgent.start(directory, flags);
                 TestAgent other = TestAgent.dev(Files.createDirectory(directory.resolve("other")))) {
             // One metric appears only with a second Raft cluster.
@@ -51,6 +52,15 @@ final class MonitoringFilesTest {
 
             await().untilAsserted(() ->
                     assertThat(exported(server)).containsAll(alerts).containsAll(dashboard));
+        }
+    }
+
+    @Test
+    void theDnsOutageMetricExistsOnAClientAgent() throws IOException {
+        try (TestAgent client =
+                TestAgent.launch(directory, List.of("-data-dir=" + directory.resolve("data"), TELEMETRY), Map.of())) {
+            await().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(exported(client)).contains(CLIENT_METRIC));
         }
     }
 

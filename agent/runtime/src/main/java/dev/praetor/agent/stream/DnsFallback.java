@@ -47,6 +47,8 @@ final class DnsFallback implements Router {
         clock = agent.clock();
         timers = agent.timers();
         fallbacks = agent.metrics().counter("dns.outage_reads");
+        // Exports the series, so that an operator can confirm the alert on it before an outage.
+        fallbacks.add(0);
     }
 
     @Override
