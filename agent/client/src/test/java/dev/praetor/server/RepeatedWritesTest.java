@@ -317,6 +317,31 @@ class RepeatedWritesTest {
     }
 
     @Test
+    void sessionExpiresEvenIfItsCreationWasCanceled() {
+        leader().call(
+                        CatalogMethods.REGISTER,
+                        new RegisterRequestBuilder()
+                                .node("n")
+                                .address("10.0.0.1")
+                                .build());
+        SessionRequest create = new SessionRequest(
+                "", "create", new SessionBuilder().node("n").ttl("10s").build(), TestServer.NO_TOKEN);
+        TestServer leader = leader();
+        int number = servers.indexOf(leader);
+        cluster.delay(number);
+        Reply<RpcResponse<String>> reply = leader.node.router().call(SessionMethods.APPLY, create, Caller.SELF);
+        assertThat(new TestServer.Call<>(reply).isDone()).isFalse();
+        reply.cancel();
+        cluster.resume(number);
+        assertThat(new ListSessions().run(leader.node.consensus().snapshot()).value())
+                .hasSize(1);
+
+        cluster.timers.advance(Duration.ofSeconds(21));
+        assertThat(new ListSessions().run(leader.node.consensus().snapshot()).value())
+                .isEmpty();
+    }
+
+    @Test
     void repeatGetsTheOriginalRejection() {
         finishUpgrade();
         String plain = send(client, KvMethods.APPLY, write("lock", "k", "", 0)).error();

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 public interface TicketedWrite<Q, R> extends ServiceMethod<Q, R> {
 
     /**
-     * Returns the response to a command that was applied. For a repeat, this replaces everything that the endpoint does
-     * after its proposal, which may have been canceled with the original.
+     * Returns the response to a command that was applied. A repeat runs only this method, and the original may have
+     * been canceled. So work that must follow the command, such as starting a timer, belongs in a commit listener.
      *
      * @param result the state machine's result, which is not a rejection
      */

@@ -52,15 +52,7 @@ public record SessionApply(
 
     @Override
     public String responseTo(@Nullable Object result, Permissions permissions) {
-        if (!(result instanceof String id)) {
-            return "";
-        }
-        // Without a timer, the session would never expire.
-        Session created = new GetSession(id).run(consensus.snapshot()).value();
-        if (created != null) {
-            expiry.renew(created);
-        }
-        return id;
+        return result instanceof String id ? id : "";
     }
 
     @Override
@@ -96,10 +88,7 @@ public record SessionApply(
                             requireNode(permissions, session);
                             return propose(held.by(permissions), request, session);
                         });
-        return created.map(applied -> {
-            expiry.renew(session);
-            return Responses.unshared(session.id());
-        });
+        return created.map(_ -> Responses.unshared(session.id()));
     }
 
     private Reply<RpcResponse<String>> destroy(SessionRequest request, Permissions permissions) {

@@ -4,6 +4,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.session.Session;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.server.module.CommitListeners;
@@ -12,7 +13,9 @@ import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.watch.Watches;
+import dev.praetor.state.ChangeSet;
 import dev.praetor.state.session.LockDelays;
+import dev.praetor.state.table.Change;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionModule implements ServerModule {
 
     private final LockDelayTracker lockDelays;
-    private @Nullable SessionTimers timers;
+    private volatile @Nullable SessionTimers timers;
 
     public SessionModule(Clock clock, Timers timers) {
         lockDelays = new LockDelayTracker(clock, timers);
@@ -32,6 +35,17 @@ public final class SessionModule implements ServerModule {
                 "lock_delays",
                 (_, changes) -> LockDelays.from(changes).forEach(lockDelays::start),
                 _ -> lockDelays.clear());
+        listeners.add("session_ttl", (_, changes) -> startTimers(changes), _ -> {});
+    }
+
+    /** The endpoint cannot do this, because a canceled call still creates its session. */
+    private void startTimers(ChangeSet changes) {
+        SessionTimers expiry = timers;
+        for (Change<?> change : changes.changes()) {
+            if (expiry != null && change.before() == null && change.after() instanceof Session created) {
+                expiry.renew(created);
+            }
+        }
     }
 
     @Override
