@@ -36,7 +36,7 @@ public final class Cluster implements Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
     private static final Duration CALL_LIMIT = Duration.ofSeconds(3);
 
-    /** The last byte of the client agent's address. Servers count up from 1. */
+    /** The last byte of the first client agent's address. Client agents count down, and servers count up from 1. */
     private static final int CLIENT_HOST = 254;
 
     private final Layout layout;
@@ -50,6 +50,7 @@ public final class Cluster implements Closeable {
             Thread.ofPlatform().daemon().name("fault-timers").factory());
     private volatile List<ServerProcess> servers = List.of();
     private int created;
+    private int clientAgents;
 
     private Cluster(
             Layout layout,
@@ -145,13 +146,15 @@ public final class Cluster implements Closeable {
                 : network.addHost(Network.address(site, number), own, layout.diskMegabytes());
     }
 
-    /** Starts the only client agent, with additional settings in HCL. No fault hits it, and the caller closes it. */
+    /** Starts a client agent, with additional settings in HCL. No fault hits it, and the caller closes it. */
     public ServerProcess startClientAgent(String settings) throws IOException {
-        Path own = Files.createDirectories(directory.resolve("client"));
+        int host = CLIENT_HOST - clientAgents++;
+        String name = "client" + clientAgents;
+        Path own = Files.createDirectories(directory.resolve(name));
         List<String> flags = new ArrayList<>(List.of("-hcl=server = false", "-hcl=" + settings));
         joinAddresses(layout.servers()).forEach(address -> flags.add("-retry-join=" + address));
-        ServerProcess agent = new ServerProcess(
-                "client", own, addHost(CLIENT_HOST, own), null, flags, layout.raftMultiplier(), Map.of());
+        ServerProcess agent =
+                new ServerProcess(name, own, addHost(host, own), null, flags, layout.raftMultiplier(), Map.of());
         agent.start();
         return agent;
     }
