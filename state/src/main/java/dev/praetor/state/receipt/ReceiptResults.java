@@ -1,6 +1,7 @@
 package dev.praetor.state.receipt;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
@@ -48,8 +49,11 @@ public final class ReceiptResults {
         }
         long bytes = ERROR_BYTES;
         for (TxnOp operation : transaction.ops()) {
-            boolean writesKey = operation.kv() != null && !operation.kv().verb().startsWith("get");
-            bytes += writesKey ? KEY_WRITE_BYTES : OPERATION_BYTES;
+            TxnKVOp kv = operation.kv();
+            // The result of a write repeats its key, but not its value.
+            bytes += kv == null || kv.verb().startsWith("get")
+                    ? OPERATION_BYTES
+                    : KEY_WRITE_BYTES + kv.dirEnt().key().length();
         }
         return (int) Math.min(bytes, MAX_BYTES);
     }

@@ -20,6 +20,7 @@ import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.Applied;
+import dev.praetor.state.RandomCommands;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
@@ -165,6 +166,48 @@ class ReceiptsTest {
         assertThat(rejection).isInstanceOf(ApplyError.class);
         assertThat(ReceiptResults.decode(Objects.requireNonNull(receiptOf(lock).result())))
                 .isEqualTo(rejection);
+    }
+
+    @Test
+    void keepsResultsOfWritesToLongKeys() {
+        Command write = transaction("set", "k".repeat(300), "v", 64);
+        Object response = apply(write).result();
+        assertThat(receiptOf(write).result())
+                .isNotNull()
+                .extracting(ReceiptResults::decode)
+                .isEqualTo(response);
+    }
+
+    @ParameterizedTest
+    @SeedSource(count = 3)
+    void ticketChangesNoOutcomeAndItsReceiptHasTheResult(long seed) {
+        Set<CommandType> repeatable = Set.of(
+                MessageType.KVS, MessageType.SESSION, MessageType.TXN, MessageType.REGISTER, MessageType.DEREGISTER);
+        StateMachine plain = new StateMachine();
+        plain.restore(machine.snapshot());
+        RandomCommands commands = new RandomCommands(seed);
+        for (int round = 0; round < 3_000; round++) {
+            Command command = commands.next(machine.clientIndex(raftIndex + 1));
+            Command sent = repeatable.contains(command.type()) ? ticketed(command.type(), command.request()) : command;
+            Applied actual = apply(sent);
+            Applied expected = plain.apply(raftIndex, command);
+            assertThat(actual.result()).isEqualTo(expected.result());
+            assertThat(actual.changes().changes()).isEqualTo(expected.changes().changes());
+            if (sent.ticket() == null) {
+                continue;
+            }
+            Bytes kept = receiptOf(sent).result();
+            if (kept == null) {
+                assertThat(command.type()).isEqualTo(MessageType.TXN);
+            } else {
+                assertThat(ReceiptResults.decode(kept))
+                        .isEqualTo(
+                                expected.result() instanceof ApplyError rejection
+                                        ? new ApplyError(rejection.message())
+                                        : expected.result());
+            }
+            assertThat(apply(sent).result()).isEqualTo(Skipped.DUPLICATE);
+        }
     }
 
     @Test
