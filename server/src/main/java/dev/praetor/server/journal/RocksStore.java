@@ -82,6 +82,15 @@ final class RocksStore implements SegmentStore {
     private static final class OpenBlock {
         final List<HistoryRecord> records = new ArrayList<>();
         long bytes;
+
+        boolean isFull() {
+            return bytes >= BLOCK_BYTES || records.size() == BlockIndex.MAX_RECORDS;
+        }
+
+        void add(HistoryRecord record) {
+            records.add(record);
+            bytes += record.size();
+        }
     }
 
     /** Opens or creates the database. */
@@ -184,11 +193,29 @@ final class RocksStore implements SegmentStore {
         if (isNewest(segment, records.getFirst())) {
             records.forEach(record -> append(segment, record));
         } else {
-            // Only the newest records may stay on the heap.
             seal(segment);
-            records.forEach(record -> append(segment, record));
-            seal(segment);
+            store(segment, records);
         }
+    }
+
+    /** Bypasses the open block, because a concurrent scan takes that for the end of the segment. */
+    private void store(int segment, List<HistoryRecord> records) {
+        OpenBlock block = new OpenBlock();
+        for (HistoryRecord record : records) {
+            if (block.isFull()) {
+                store(segment, block);
+                block = new OpenBlock();
+            }
+            block.add(record);
+        }
+        store(segment, block);
+    }
+
+    private void store(int segment, OpenBlock block) {
+        run(db -> {
+            putBlock(segment, block.records);
+            write(db);
+        });
     }
 
     private boolean isNewest(int segment, HistoryRecord record) {
@@ -214,13 +241,11 @@ final class RocksStore implements SegmentStore {
     /** Seals a full block only when another record arrives, so that a busy segment always has an open block. */
     private void append(int segment, HistoryRecord record) {
         OpenBlock open = openBlocks.get(segment);
-        if (open != null && (open.bytes >= BLOCK_BYTES || open.records.size() == BlockIndex.MAX_RECORDS)) {
+        if (open != null && open.isFull()) {
             seal(segment);
         }
         synchronized (openBlocks) {
-            open = openBlocks.computeIfAbsent(segment, _ -> new OpenBlock());
-            open.records.add(record);
-            open.bytes += record.size();
+            openBlocks.computeIfAbsent(segment, _ -> new OpenBlock()).add(record);
         }
     }
 
@@ -228,10 +253,7 @@ final class RocksStore implements SegmentStore {
     private void seal(int segment) {
         OpenBlock open = openBlocks.get(segment);
         if (open != null) {
-            run(db -> {
-                putBlock(segment, open.records);
-                write(db);
-            });
+            store(segment, open);
             forget(segment);
         }
     }

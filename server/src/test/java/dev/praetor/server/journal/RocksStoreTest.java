@@ -10,10 +10,13 @@ import dev.praetor.model.history.HistoryOp;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.NameFilter;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +101,31 @@ final class RocksStoreTest {
         });
 
         assertThat(seen).isEqualTo(expected.reversed());
+    }
+
+    @Test
+    void aScanSeesTheNewestRecordsWhileOlderOnesAreAdded() {
+        List<HistoryRecord> newest = commands(MIDDLE, 3);
+        store.add(SEGMENT, newest);
+        List<HistoryRecord> older = commands(1, 700);
+        Set<List<HistoryRecord>> seen = new HashSet<>();
+
+        // Scans whenever the store takes a record, as another thread could.
+        store.add(SEGMENT, new AbstractList<>() {
+            @Override
+            public HistoryRecord get(int index) {
+                seen.add(scan(List.of(), Range.of(MIDDLE - 1, 2 * MIDDLE, false)));
+                return older.get(index);
+            }
+
+            @Override
+            public int size() {
+                return older.size();
+            }
+        });
+
+        assertThat(seen).containsExactly(newest);
+        assertThat(scan(List.of(), ALL)).startsWith(older.getFirst()).hasSize(older.size() + newest.size());
     }
 
     @Test
