@@ -82,7 +82,7 @@ public final class Memberlist implements ManagedMembership {
                 streams,
                 new StateMerge(context, new StateMerge.Rules(alive, suspect, dead)),
                 (member, peer) -> sender.send(member, peer, refutation.current()));
-        PingRule ping = new PingRule(context, sender, ackHandlers);
+        PingRule ping = new PingRule(context, sender, ackHandlers, exchanges);
         receiver = new TransportReceiver(
                 new PacketReceiver(
                         context,

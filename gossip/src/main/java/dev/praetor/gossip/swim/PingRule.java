@@ -20,8 +20,10 @@ final class PingRule {
     private final PoolContext context;
     private final PacketSender sender;
     private final AckHandlers ackHandlers;
+    private final StateExchange exchanges;
 
-    PingRule(PoolContext context, PacketSender sender, AckHandlers ackHandlers) {
+    PingRule(PoolContext context, PacketSender sender, AckHandlers ackHandlers, StateExchange exchanges) {
+        this.exchanges = exchanges;
         this.context = context;
         this.sender = sender;
         this.ackHandlers = ackHandlers;
@@ -39,6 +41,9 @@ final class PingRule {
             return;
         }
         sender.send(ping.sourceNode(), replyTo, new Ack(ping.seqNo(), Bytes.wrap(context.delegate.ackPayload())));
+        if (!ping.node().isEmpty() && !ping.sourceNode().isEmpty()) {
+            exchanges.catchUpIfAlone(ping.sourceNode(), from);
+        }
     }
 
     /** Returns the reply address, which may differ from the packet's source, or {@code null} if it is malformed. */

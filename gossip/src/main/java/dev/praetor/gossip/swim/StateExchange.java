@@ -23,6 +23,7 @@ final class StateExchange {
     private final StateMerge merge;
     private final BiConsumer<String, InetSocketAddress> sendAlive;
     private int pending;
+    private boolean catchingUp;
 
     StateExchange(
             PoolContext context, Streams streams, StateMerge merge, BiConsumer<String, InetSocketAddress> sendAlive) {
@@ -54,6 +55,18 @@ final class StateExchange {
                 context.log.error("Push/Pull with " + node.name + " failed: " + failure);
             }
         });
+    }
+
+    /**
+     * Performs a push/pull with a member that probes this node, if this node knows no other. That happens after a restart
+     * from an old or empty data directory. The member's next periodic push/pull would have the same effect, but a server
+     * cannot be repaired until it knows the others' addresses.
+     */
+    void catchUpIfAlone(String member, InetSocketAddress address) {
+        if (context.nodes.size() == 1 && !context.isLeaving() && !catchingUp) {
+            catchingUp = true;
+            exchange(member, address, false, _ -> catchingUp = false);
+        }
     }
 
     /**

@@ -286,6 +286,17 @@ final class MemberlistTest {
     }
 
     @Test
+    void nodeThatRestartsAloneLearnsThePoolWhenItIsProbed() {
+        List<Member> members = pool(3);
+        members.get(2).memberlist.close();
+        Member restarted = new Member("n3", 3, null);
+        network.advance(Duration.ofSeconds(4));
+
+        assertThat(restarted.stateOf("n1")).isEqualTo(Node.State.ALIVE);
+        assertThat(restarted.stateOf("n2")).isEqualTo(Node.State.ALIVE);
+    }
+
+    @Test
     void delegateCanRejectNode() {
         Member first = new Member("n1", 1, null);
         first.delegate.rejection =
