@@ -59,7 +59,7 @@ final class BoundaryValuesTest {
 
     private static final Path RESOURCES = Path.of("src/test/resources/xds/boundaries");
 
-    /** Stands in for all certificates, because Envoy parses them. */
+    /** Replaces every certificate, because Envoy parses them. */
     private static final InlineCertificateConfigEntry CERTIFICATE = Scenario.load("api-gateway").entries().stream()
             .filter(InlineCertificateConfigEntry.class::isInstance)
             .map(InlineCertificateConfigEntry.class::cast)
