@@ -507,7 +507,12 @@ final class Http2ConnectionTest implements RequestAuditor {
         assertThat(unfinished.getLast().statuses).containsExactly("503");
         assertThat(unfinished.getLast().body).startsWith("Too many large requests at once");
         assertThat(connections.getLast().put("/v1/length").data(100, true).body).hasToString("100");
-        assertThat(unfinished.getFirst().data(0, true).body).hasToString("" + MAX_BODY);
+        assertThat(unfinished.subList(0, unfinished.size() - 1)).allMatch(upload -> upload.statuses.isEmpty());
+
+        // A finished upload would run on a worker thread, which the embedded channel does not support.
+        unfinished.getFirst().cancel();
+        assertThat(connect(WINDOW).put("/v1/length").data(MAX_BODY, false).statuses)
+                .isEmpty();
     }
 
     @Test
