@@ -109,7 +109,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Reque
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        boolean inputEnded = event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent;
+        // Once the output is closed, TLS reports its buffered input as the end, although the client is still sending.
+        boolean inputEnded =
+                event instanceof ChannelInputShutdownEvent || (event instanceof SslCloseCompletionEvent && !finished);
         if (inputEnded && !inputClosed) {
             inputClosed = true;
             HttpRequest running = runner.running();
