@@ -3,11 +3,14 @@ package dev.praetor.bench;
 import dev.praetor.bench.load.Https;
 import dev.praetor.bench.load.RequestRejectedException;
 import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.report.Outcome;
 import dev.praetor.bench.report.Runs;
 import dev.praetor.bench.report.Table;
 import dev.praetor.bench.scenario.Agentless;
+import dev.praetor.bench.scenario.Availability;
 import dev.praetor.bench.scenario.ClientMemory;
 import dev.praetor.bench.scenario.Commands;
+import dev.praetor.bench.scenario.DirectorySync;
 import dev.praetor.bench.scenario.EtcdWrites;
 import dev.praetor.bench.scenario.GossipPool;
 import dev.praetor.bench.scenario.HeartbeatFleet;
@@ -42,9 +45,8 @@ public final class Main {
             return;
         }
         Table table = emptyTable(options);
-        List<String> failed = measureProduction(options, table);
+        List<String> failed = measureClusters(options, table);
         failed.addAll(measureMigration(options, table));
-        failed.addAll(measureFleet(options, table));
         if (options.servers() == 0) {
             measureBinaries(options, table);
         }
@@ -77,29 +79,42 @@ public final class Main {
         }
     }
 
+    /** A scenario that starts its own cluster. */
+    private interface ClusterRun {
+        Outcome measure(String executable) throws IOException, InterruptedException;
+    }
+
     /** Returns the names of the runs that failed. */
-    private static List<String> measureProduction(Options options, Table table) throws InterruptedException {
+    private static List<String> measureClusters(Options options, Table table) throws IOException, InterruptedException {
+        Map<String, ClusterRun> scenarios = new LinkedHashMap<>();
+        for (Production each : Production.values()) {
+            scenarios.put(each.label(), executable -> each.measure(executable, options.production()));
+        }
+        for (Availability each : Availability.values()) {
+            scenarios.put(each.label(), executable -> each.measure(executable, options.multiplier()));
+        }
+        scenarios.put(HeartbeatFleet.NAME, executable -> HeartbeatFleet.measure(executable, options.fleet()));
         List<String> failed = new ArrayList<>();
-        for (Production scenario : Production.values()) {
-            if (options.isSelected(scenario.label())) {
-                failed.addAll(measureRuns(scenario, options, table));
+        for (Map.Entry<String, ClusterRun> scenario : scenarios.entrySet()) {
+            if (options.isSelected(scenario.getKey())) {
+                failed.addAll(measureRuns(scenario.getKey(), scenario.getValue(), options, table));
             }
         }
         return failed;
     }
 
     /** Alternates between the subjects, so that drift in machine speed affects both equally. */
-    private static List<String> measureRuns(Production scenario, Options options, Table table)
-            throws InterruptedException {
+    private static List<String> measureRuns(String name, ClusterRun scenario, Options options, Table table)
+            throws IOException, InterruptedException {
         List<String> failed = new ArrayList<>();
         Map<String, Runs> results = new LinkedHashMap<>();
         int count = options.production().runs();
         for (int number = 1; number <= count; number++) {
             Table progress = emptyTable(options);
             for (Options.Subject subject : options.executables()) {
-                String run = scenario.label() + " on " + subject.name() + (count > 1 ? " (run " + number + ")" : "");
+                String run = name + " on " + subject.name() + (count > 1 ? " (run " + number + ")" : "");
                 System.err.println(run);
-                Production.Outcome outcome = scenario.measure(subject.location(), options.production());
+                Outcome outcome = scenario.measure(subject.location());
                 results.computeIfAbsent(subject.name(), _ -> new Runs()).add(outcome.results());
                 progress.add(subject.name(), outcome.results());
                 if (!outcome.passed()) {
@@ -139,22 +154,6 @@ public final class Main {
         return failed;
     }
 
-    /** Returns the names of the runs that failed. */
-    private static List<String> measureFleet(Options options, Table table) throws IOException, InterruptedException {
-        if (!options.isSelected(HeartbeatFleet.NAME)) {
-            return List.of();
-        }
-        List<String> failed = new ArrayList<>();
-        for (Options.Subject subject : options.executables()) {
-            HeartbeatFleet.Outcome outcome = HeartbeatFleet.measure(subject.location(), options.fleet());
-            table.add(subject.name(), outcome.results());
-            if (!outcome.passed()) {
-                failed.add(HeartbeatFleet.NAME + " on " + subject.name());
-            }
-        }
-        return failed;
-    }
-
     /** Runs the scenarios that need an executable and cannot use a running agent. */
     private static void measureBinaries(Options options, Table table) throws IOException, InterruptedException {
         List<Options.Subject> executables = options.executables();
@@ -167,6 +166,9 @@ public final class Main {
             }
             if (options.isSelected("client-memory")) {
                 table.add(executable.name(), ClientMemory.measure(executable.location()));
+            }
+            if (options.isSelected(DirectorySync.NAME)) {
+                table.add(executable.name(), DirectorySync.measure(executable.location()));
             }
             if (options.isSelected(Agentless.NAME)) {
                 Agentless agentless =

@@ -1,5 +1,6 @@
 package dev.praetor.bench;
 
+import dev.praetor.bench.scenario.DirectorySync;
 import dev.praetor.bench.scenario.EtcdWrites;
 import dev.praetor.bench.scenario.HeartbeatFleet;
 import dev.praetor.bench.scenario.Production;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param kills the number of times to kill the leader
  * @param steady the duration of the fault-free load
  * @param etcd the etcd executables to compare writes with, if any
+ * @param multiplier the {@code raft_multiplier} of the availability scenarios; 0 for the default
  * @param cgroup the parent cgroup for CPU limits, if any
  */
 record Options(
@@ -42,6 +44,7 @@ record Options(
         @Nullable EtcdWrites etcd,
         Production.Settings production,
         HeartbeatFleet.Settings fleet,
+        int multiplier,
         @Nullable Path cgroup) {
 
     static final String USAGE = """
@@ -50,13 +53,14 @@ record Options(
           -scenarios=A,B run only these scenarios (default all)
                          production load, only if named: production for both production/small and production/large,
                            production-dns, production-clients, production-endurance, production-replicas
+                         server failures, only if named: availability/plain, availability/init (only for Praetor)
                          takeover, only if named, with Praetor and then Consul as the subjects: migration for all of
                            migration/1mb, migration/100mb and migration/500mb, or any other migration/Nmb
                          any subject: kv-get, kv-put, kv-list-1000, health-service-10, dns-srv-3, dnsperf-srv-3,
                            dns-a-3, dns-query-a-3, key-watchers, flap-100-instances, flap-100-instances-early, checks-200,
                            events-1000-instances (run it with -watchers=10000)
                          executables only: start, start-limited (only if named), commands, commands-https,
-                           client-memory, streams-2000, dc-kv-get,
+                           kv-sync (only if named), client-memory, streams-2000, dc-kv-get,
                            dc-kv-get-consistent, dc-health-service-10, dc-health-service-10-consistent, dc-copying,
                            acl-kv-get, acl-health-service-10, acl-watchers-1, acl-watchers-50, acl-tokens,
                            audit-kv-get, backup-put, kv-put-no-history, history-1m,
@@ -78,9 +82,11 @@ record Options(
           -endurance=N   duration of production-endurance, in seconds (default 600)
           -scale=F       factor for the amount of data in agentless and the production scenarios (default 1)
           -rate=N        requests per second in the production scenarios (default 600; production-clients: 200)
-          -runs=N        run the production scenarios N times on each subject, and report medians (default 1)
+          -runs=N        run the production, availability and fleet scenarios N times on each subject, and report
+                         medians (default 1)
+          -multiplier=N  raft_multiplier in the availability scenarios (default: the subject's own)
           -agents=N      number of simulated agents without gossip in fleet (default 15000)
-          -limit=N       seconds after which fleet gives up and prints the results so far (default 600)
+          -limit=N       seconds after which fleet gives up and prints the results so far (default 1200)
           -cgroup=DIR    a writable cgroup with the cpu controller, in which start-limited creates its own
           -watchers=N    number of blocking queries on one key (default 4000)
           -rounds=N      number of unmeasured writes that wake all watchers first (default 40)
@@ -103,6 +109,7 @@ record Options(
     private static final Set<String> ONLY_BY_NAME = Set.of(
             "agentless",
             HeartbeatFleet.NAME,
+            DirectorySync.NAME,
             "gossip-600",
             "gossip-2000",
             "mesh-3000",
@@ -130,6 +137,7 @@ record Options(
         return (scenarios.isEmpty()
                         && !ONLY_BY_NAME.contains(scenario)
                         && !scenario.startsWith("production")
+                        && !scenario.startsWith("availability")
                         && !scenario.startsWith("migration"))
                 || scenarios.contains(scenario)
                 || scenarios.contains(scenario.replaceFirst("/.*", ""));
@@ -154,7 +162,8 @@ record Options(
         OptionalInt rate = OptionalInt.empty();
         int runs = 1;
         int agents = 15_000;
-        Duration limit = Duration.ofMinutes(10);
+        Duration limit = Duration.ofMinutes(20);
+        int multiplier = 0;
         Path cgroup = null;
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
@@ -190,6 +199,8 @@ record Options(
                 agents = Integer.parseInt(value);
             } else if (argument.startsWith("-limit=")) {
                 limit = Duration.ofSeconds(Integer.parseInt(value));
+            } else if (argument.startsWith("-multiplier=")) {
+                multiplier = Integer.parseInt(value);
             } else if (argument.startsWith("-cgroup=")) {
                 cgroup = Path.of(value);
             } else if (argument.equals("-durable")) {
@@ -239,6 +250,7 @@ record Options(
                         rate,
                         runs),
                 new HeartbeatFleet.Settings(agents, seconds < 0 ? FLEET_IDLE_TIME : time, limit),
+                multiplier,
                 cgroup);
     }
 

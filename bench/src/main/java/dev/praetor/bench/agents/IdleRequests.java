@@ -2,7 +2,6 @@ package dev.praetor.bench.agents;
 
 import static dev.praetor.bench.agents.SimulatedAgent.DATACENTER;
 
-import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
@@ -14,15 +13,17 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ClusterCaMethods;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -33,24 +34,23 @@ import java.util.function.Supplier;
 final class IdleRequests {
 
     private static final Duration MAX_WAIT = Duration.ofMinutes(5);
-    private static final Duration TIMEOUT = Duration.ofMinutes(6);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(3);
     private static final Duration SYNC_INTERVAL = Duration.ofMinutes(1);
     private static final int UNSCALED_NODES = 128;
 
     private final String node;
     private final String token;
-    private final PeerClient client;
-    private final HeartbeatSender sender;
+    private final Router router;
+    private final IntSupplier members;
     private final Timers timers;
     private final AtomicInteger succeeded = new AtomicInteger();
     private volatile boolean closed;
 
-    IdleRequests(String node, String token, PeerClient client, HeartbeatSender sender, Timers timers) {
+    IdleRequests(String node, String token, Router router, IntSupplier members, Timers timers) {
         this.node = node;
         this.token = token;
-        this.client = client;
-        this.sender = sender;
+        this.router = router;
+        this.members = members;
         this.timers = timers;
     }
 
@@ -97,7 +97,8 @@ final class IdleRequests {
 
     /** The average of {@code SyncPace}, whose jitter grows by one interval for each doubling of the fleet. */
     private Duration syncInterval() {
-        int doublings = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(0, sender.members() - 1) / UNSCALED_NODES);
+        int doublings =
+                Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(0, members.getAsInt() - 1) / UNSCALED_NODES);
         return SYNC_INTERVAL.plus(SYNC_INTERVAL.multipliedBy(1L + doublings).dividedBy(2));
     }
 
@@ -111,7 +112,7 @@ final class IdleRequests {
     }
 
     private Duration tokenInterval() {
-        return Duration.ofSeconds(1).plusMillis(20L * sender.members());
+        return Duration.ofSeconds(1).plusMillis(20L * members.getAsInt());
     }
 
     private NodeSpecificRequest ofNode(QueryOptionsBuilder options) {
@@ -145,11 +146,10 @@ final class IdleRequests {
     }
 
     private <Q, R> Reply<R> call(Method<Q, R> method, Q request) {
-        return Reply.defer(() -> client.call(sender.server(), method, request, TIMEOUT))
-                .map(response -> {
-                    succeeded.incrementAndGet();
-                    return response;
-                });
+        return Reply.defer(() -> router.call(method, request, Caller.SELF)).map(response -> {
+            succeeded.incrementAndGet();
+            return response.value();
+        });
     }
 
     private static Duration partOf(Duration time) {

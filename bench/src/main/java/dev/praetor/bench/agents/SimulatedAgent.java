@@ -1,11 +1,16 @@
 package dev.praetor.bench.agents;
 
+import dev.praetor.agent.client.ClientRouter;
+import dev.praetor.agent.client.ServerHealth;
+import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.settings.QueryTimes;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
@@ -13,7 +18,10 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
 import dev.praetor.server.members.HeartbeatMembers;
 import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.ServerClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -24,9 +32,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An idle client agent without gossip, as the servers see it. The heartbeats, the connection pool and the rebalancing are
- * the real agent's code, and {@link IdleRequests} imitates the rest. It has its own loopback address, but no thread.
- * Thread-safe.
+ * An idle client agent without gossip, as the servers see it. The heartbeats, routing, server health, connection pool and
+ * rebalancing are the real agent's code, and {@link IdleRequests} imitates the rest. It has its own loopback address, but no
+ * thread. Thread-safe.
  */
 public final class SimulatedAgent {
 
@@ -34,11 +42,17 @@ public final class SimulatedAgent {
 
     private static final int ADDRESSES_PER_BLOCK = 250;
 
+    /** The defaults of {@code limits.rpc_client_timeout} and {@code limits.rpc_hold_timeout}. */
+    private static final CallTimes TIMES =
+            new CallTimes(() -> Duration.ofMinutes(1), Duration.ofSeconds(7), QueryTimes.DEFAULT);
+
     private final String node;
     private final Timers timers;
     private final Random random = new Random();
     private final ConnectionPool connections;
     private final HeartbeatSender sender;
+    private final ServerHealth health;
+    private final LeaderHold hold;
     private final IdleRequests requests;
     private final ServerRebalancer rebalancer;
     private final AtomicBoolean isFirstRebalance = new AtomicBoolean(true);
@@ -59,9 +73,15 @@ public final class SimulatedAgent {
                         node, UUID.randomUUID().toString(), address, credentials.enrollment(), Duration.ZERO),
                 new HeartbeatSender.Transport(connections, credentials::token, Clock.SYSTEM, retries, random, () -> {}),
                 new Responses());
-        PeerClient client = new PeerClient(connections);
-        requests = new IdleRequests(node, credentials.token(), client, sender, timers);
-        rebalancer = new ServerRebalancer(() -> List.of(sender), client, this::scheduleRebalance, random);
+        health = new ServerHealth(
+                sender,
+                new ServerProbe(connections, DATACENTER, Clock.SYSTEM),
+                new ServerHealth.Context(Clock.SYSTEM, timers, loops.of(0), random, () -> {}));
+        hold = LeaderHold.ofClient(TIMES.hold(), retries, loops.of(0), random);
+        Router router = new ClientRouter(new ServerClient(connections, health, TIMES, Clock.SYSTEM), hold);
+        requests = new IdleRequests(node, credentials.token(), router, sender::members, timers);
+        rebalancer = new ServerRebalancer(
+                () -> List.of(health), new PeerClient(connections), this::scheduleRebalance, random);
     }
 
     /** Servers use addresses from 127.64.0.0. */
@@ -144,6 +164,8 @@ public final class SimulatedAgent {
     public void kill() {
         rebalancer.close();
         requests.close();
+        health.close();
+        hold.close();
         sender.close();
         connections.close();
     }

@@ -1,17 +1,22 @@
 package dev.praetor.bench.load;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
-/** Encodes DNS queries (RFC 1035). */
+/** Encodes and sends DNS queries (RFC 1035). */
 public final class DnsQueries {
 
     private static final int A = 1;
     private static final int SRV = 33;
 
     /** The UDP payload size that current resolvers advertise. */
-    static final int EDNS_BYTES = 1232;
+    private static final int EDNS_BYTES = 1232;
 
     private DnsQueries() {}
 
@@ -23,6 +28,19 @@ public final class DnsQueries {
     /** A query for the SRV records of a name, with EDNS. */
     public static byte[] srv(String name) {
         return query(name, SRV);
+    }
+
+    /** Sends a query from a new socket, as a stub resolver does, and fails unless the response has answer records. */
+    public static void resolve(InetSocketAddress server, byte[] query, Duration timeout) throws IOException {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.setSoTimeout((int) timeout.toMillis());
+            socket.send(new DatagramPacket(query, query.length, server));
+            byte[] response = new byte[EDNS_BYTES];
+            socket.receive(new DatagramPacket(response, response.length));
+            if (!hasAnswers(ByteBuffer.wrap(response))) {
+                throw new IOException("the DNS response has no answer records");
+            }
+        }
     }
 
     /** Returns whether a response reports success and has at least one answer record. */

@@ -2,10 +2,7 @@ package dev.praetor.bench.load;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
@@ -21,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class LoadBalancer implements Closeable {
 
     private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(90);
-    private static final int DNS_TIMEOUT_MILLIS = 5000;
+    private static final Duration DNS_TIMEOUT = Duration.ofSeconds(5);
     private static final int LOGGED_FAILURES = 5;
 
     private final List<InetSocketAddress> agents;
@@ -83,17 +80,11 @@ public final class LoadBalancer implements Closeable {
         }
     }
 
-    /** Sends a DNS query from a new socket, as a stub resolver does. All agents must use the same DNS port. */
+    /** Sends a DNS query to a random agent. All agents must use the same DNS port. */
     public void resolve(int port, byte[] query) {
         InetSocketAddress agent = new InetSocketAddress(randomAgent().getAddress(), port);
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.setSoTimeout(DNS_TIMEOUT_MILLIS);
-            socket.send(new DatagramPacket(query, query.length, agent));
-            byte[] response = new byte[DnsQueries.EDNS_BYTES];
-            socket.receive(new DatagramPacket(response, response.length));
-            if (!DnsQueries.hasAnswers(ByteBuffer.wrap(response))) {
-                throw new IOException("the DNS response has no answer records");
-            }
+        try {
+            DnsQueries.resolve(agent, query, DNS_TIMEOUT);
         } catch (IOException failure) {
             fail(agent, failure);
         }

@@ -15,6 +15,8 @@ import java.util.function.LongConsumer;
  */
 public final class OpenLoop implements AutoCloseable {
 
+    private static final long MAX_SLEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final long startNanos = System.nanoTime();
     private final AtomicLong next = new AtomicLong();
@@ -41,7 +43,10 @@ public final class OpenLoop implements AutoCloseable {
         while (true) {
             long number = next.getAndIncrement();
             long due = TimeUnit.SECONDS.toNanos(number) / rate;
-            sleepUntil(Duration.ofNanos(due));
+            // With many threads, a request is due long from now, and closing must not wait for that.
+            while (elapsedNanos() < due && due < endNanos) {
+                LockSupport.parkNanos(Math.min(due - elapsedNanos(), MAX_SLEEP_NANOS));
+            }
             if (due >= endNanos) {
                 return;
             }

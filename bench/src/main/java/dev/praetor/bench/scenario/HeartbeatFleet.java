@@ -5,8 +5,10 @@ import dev.praetor.bench.agents.SimulatedAgent;
 import dev.praetor.bench.agents.SimulatedFleet;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.report.Measurement;
-import dev.praetor.bench.subject.EnrolledServers;
+import dev.praetor.bench.report.Outcome;
+import dev.praetor.bench.subject.DefaultCluster;
 import dev.praetor.bench.subject.ProcessMetrics;
+import dev.praetor.bench.subject.Signals;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -24,8 +26,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Measures three servers while thousands of simulated agents without gossip join them and stay idle, and while the leader
- * dies. A few agents really stop, to show that failures are still detected. Not thread-safe.
+ * Measures three servers while thousands of simulated agents without gossip join them and stay idle, while servers
+ * freeze, and while the leader dies. A few agents really stop, to show that failures are still detected. Not thread-safe.
  */
 public final class HeartbeatFleet {
 
@@ -40,6 +42,11 @@ public final class HeartbeatFleet {
     /** The generator's other files, and the connections that agents keep for a while after rebalancing. */
     private static final int SPARE_FILES = 3000;
 
+    private static final List<Duration> FREEZES = List.of(Duration.ofMillis(500), Duration.ofMinutes(1));
+
+    /** Longer than the heartbeat timeout, so that an agent that a freeze has cut off fails within it. */
+    private static final Duration AFTER_FREEZE = Duration.ofSeconds(25);
+
     private static final Pattern NODE = Pattern.compile("\"Node\": ?\"(agent-\\d+)\"");
 
     /**
@@ -52,11 +59,8 @@ public final class HeartbeatFleet {
         public static final int MIN_AGENTS = 50;
     }
 
-    /** The results of a run, which has passed if it finished without a false failure. */
-    public record Outcome(List<Measurement> results, boolean passed) {}
-
     private final Settings settings;
-    private final EnrolledServers servers;
+    private final DefaultCluster servers;
     private final SimulatedFleet fleet;
     private final long started = System.nanoTime();
     private final List<Measurement> results = new ArrayList<>();
@@ -66,7 +70,7 @@ public final class HeartbeatFleet {
 
     private List<SimulatedAgent> running = List.of();
 
-    private HeartbeatFleet(Settings settings, EnrolledServers servers, SimulatedFleet fleet) {
+    private HeartbeatFleet(Settings settings, DefaultCluster servers, SimulatedFleet fleet) {
         this.settings = settings;
         this.servers = servers;
         this.fleet = fleet;
@@ -80,7 +84,7 @@ public final class HeartbeatFleet {
                     NAME, settings.agents(), system.getMaxFileDescriptorCount());
             return new Outcome(List.of(), false);
         }
-        try (EnrolledServers servers = new EnrolledServers(executable);
+        try (DefaultCluster servers = new DefaultCluster(executable, 0, List.of());
                 SimulatedFleet fleet = new SimulatedFleet()) {
             HeartbeatFleet run = new HeartbeatFleet(settings, servers, fleet);
             boolean passed = run.run();
@@ -90,19 +94,20 @@ public final class HeartbeatFleet {
 
     private boolean run() throws IOException, InterruptedException {
         try {
-            startServers();
+            servers.enroll();
             double empty = heapBytes();
             enroll();
             join();
             stayIdle();
             double grown = (heapBytes() - empty) / settings.agents();
-            add("heap per agent, on the average server", "KB", grown / EnrolledServers.COUNT / 1e3);
+            add("heap per agent, on the average server", "KB", grown / DefaultCluster.SERVERS / 1e3);
             add("heap per agent, on all servers together", "KB", grown / 1e3);
+            long elections = freezeServers();
             killLeader();
             running.stream().filter(SimulatedAgent::wasFailed).forEach(agent -> falselyFailed.add(agent.node()));
             add("false failures", "agents", falselyFailed.size());
             measureConnections();
-            return falselyFailed.isEmpty();
+            return falselyFailed.isEmpty() && elections == 0;
         } catch (IOException failure) {
             System.err.println(NAME + ": " + failure.getMessage());
             running.stream()
@@ -115,14 +120,6 @@ public final class HeartbeatFleet {
             }
             return false;
         }
-    }
-
-    private void startServers() throws IOException, InterruptedException {
-        servers.init();
-        List<String> token = new ArrayList<>();
-        await("the first server", () -> token.add(servers.createJoinToken(true, EnrolledServers.COUNT - 1)));
-        servers.join(token.getFirst());
-        await("three voters", () -> servers.voters() == EnrolledServers.COUNT);
     }
 
     private void enroll() throws IOException, InterruptedException {
@@ -184,6 +181,56 @@ public final class HeartbeatFleet {
         add("idle requests besides heartbeats", "1/s", (sum(SimulatedAgent::otherRequests) - requests) / time);
         add("idle handshakes, from rebalancing", "1/s", (fleet.handshakes() - handshakes) / time);
         add("connections", "", sum(SimulatedAgent::connections));
+    }
+
+    /** Returns the number of elections beyond the one that must replace a leader that stays frozen. */
+    private long freezeServers() throws IOException {
+        long elections = 0;
+        try (Signals signals = new Signals()) {
+            for (Duration time : FREEZES) {
+                elections += freeze(signals, false, time);
+                elections += Math.max(0, freeze(signals, true, time) - (time.toSeconds() > 0 ? 1 : 0));
+            }
+        }
+        add("further elections after freezes", "", (double) elections);
+        return elections;
+    }
+
+    /** Returns by how much the Raft term grew. */
+    private long freeze(Signals signals, boolean isLeader, Duration time) throws IOException {
+        await("a leader", () -> servers.leader() >= 0);
+        int victim = (servers.leader() + (isLeader ? 0 : 1)) % DefaultCluster.SERVERS;
+        InetAddress address = servers.rpc().get(victim).getAddress();
+        List<SimulatedAgent> affected =
+                running.stream().filter(agent -> address.equals(agent.server())).toList();
+        String label = "%s frozen for %d ms, ".formatted(isLeader ? "leader" : "follower", time.toMillis());
+        long term = term();
+        long dials = fleet.dials();
+        signals.pause(servers.pid(victim));
+        try {
+            Pause.ofMillis(time.toMillis());
+        } finally {
+            signals.resume(servers.pid(victim));
+        }
+        Pause.ofMillis(AFTER_FREEZE.toMillis());
+        await("the catalog", this::haveKilledAgentsFailed);
+        long elections = term() - term;
+        add(label + "its agents", "agents", affected.size());
+        add(label + "agents that moved", "agents", (double) affected.stream()
+                .filter(agent -> !address.equals(agent.server()))
+                .count());
+        add(label + "handshakes begun", "", (double) (fleet.dials() - dials));
+        add(label + "elections", "", (double) elections);
+        add(label + "false failures so far", "agents", sum(agent -> agent.wasFailed() ? 1 : 0));
+        return elections;
+    }
+
+    private long term() throws IOException {
+        long term = 0;
+        for (int number : servers.running()) {
+            term = Math.max(term, SteadyLoad.raftStat(servers.call(number, Requests.get("/v1/agent/self")), "term"));
+        }
+        return term;
     }
 
     /**

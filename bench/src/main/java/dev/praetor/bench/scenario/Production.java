@@ -6,6 +6,7 @@ import dev.praetor.bench.load.OpenLoop;
 import dev.praetor.bench.load.Requests;
 import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.report.Measurement;
+import dev.praetor.bench.report.Outcome;
 import dev.praetor.bench.subject.MachineTime;
 import dev.praetor.bench.subject.ProcessMetrics;
 import dev.praetor.bench.subject.Servers;
@@ -71,9 +72,6 @@ public enum Production {
      */
     public record Settings(
             Duration warmUp, Duration time, Duration endurance, double scale, OptionalInt rate, int runs) {}
-
-    /** The results of a run, and whether it met its requirements. */
-    public record Outcome(List<Measurement> results, boolean passed) {}
 
     Production(String label, int nodes, double memoryBudget) {
         this.label = label;

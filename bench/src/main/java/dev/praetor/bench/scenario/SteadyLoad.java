@@ -35,12 +35,16 @@ record SteadyLoad(String name, ClosedLoop load) implements Scenario {
     /** Returns one of a server's Raft statistics. */
     static long raftStat(InetSocketAddress server, String name) throws IOException {
         try (SimpleClient client = new SimpleClient(server, Duration.ofMinutes(1))) {
-            String body = client.mustCall(Requests.get("/v1/agent/self")).body();
-            Matcher value = Pattern.compile("\"" + name + "\": ?\"(\\d+)\"").matcher(body);
-            if (!value.find()) {
-                throw new IOException("no Raft " + name + " in agent/self");
-            }
-            return Long.parseLong(value.group(1));
+            return raftStat(client.mustCall(Requests.get("/v1/agent/self")).body(), name);
         }
+    }
+
+    /** Returns a Raft statistic from the response of {@code agent/self}. */
+    static long raftStat(String self, String name) throws IOException {
+        Matcher value = Pattern.compile("\"" + name + "\": ?\"(\\d+)\"").matcher(self);
+        if (!value.find()) {
+            throw new IOException("no Raft " + name + " in agent/self");
+        }
+        return Long.parseLong(value.group(1));
     }
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 
-/** Pauses and resumes processes through one shell, because starting {@code kill} takes too long. Thread-safe. */
+/** Signals processes through one shell, because starting {@code kill} takes too long. Thread-safe. */
 public final class Signals implements Closeable {
 
     private final Writer shell;
@@ -25,7 +25,8 @@ public final class Signals implements Closeable {
         send("CONT", pid);
     }
 
-    private synchronized void send(String signal, long pid) throws IOException {
+    /** Sends a signal such as {@code TERM}. */
+    public synchronized void send(String signal, long pid) throws IOException {
         shell.write("kill -s " + signal + " " + pid + "\n");
         shell.flush();
     }
