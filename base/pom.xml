@@ -55,6 +55,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.snakeyaml</groupId>
+      <artifactId>snakeyaml-engine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.praetor</groupId>
       <artifactId>praetor-test-support</artifactId>
       <scope>test</scope>

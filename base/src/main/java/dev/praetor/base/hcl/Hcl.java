@@ -1,9 +1,11 @@
 package dev.praetor.base.hcl;
 
 import dev.praetor.base.text.RepeatedKey;
+import dev.praetor.base.text.TextProblem;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses HCL 1 with the same results, errors and error positions as Consul 1.21 (config.md section 1, and observed
@@ -18,7 +20,24 @@ public final class Hcl {
     /** The maximum input size in bytes. */
     public static final int MAX_LENGTH = 16 * 1024 * 1024;
 
+    public static final int MAX_DEPTH = TokenReader.MAX_DEPTH;
+
     private Hcl() {}
+
+    /** Returns a syntax error, or {@code null}. Does not convert the values, so their types and ranges do not matter. */
+    public static @Nullable TextProblem check(byte[] text) {
+        try {
+            byte[] lines = boundedLines(text);
+            if (isJson(lines)) {
+                new JsonParser(lines).parse();
+            } else {
+                new HclParser(lines, false).parse();
+            }
+            return null;
+        } catch (HclException invalid) {
+            return invalid.problem();
+        }
+    }
 
     /**
      * Parses HCL. Keys are in order of first appearance.

@@ -36,7 +36,7 @@ final class JsonParser {
         }
         Input.LexicalError error = scanner.error();
         if (error != null) {
-            throw new HclException(error.position() + ": " + error.message());
+            throw HclException.inJson(error);
         }
         if (syntaxError != null || items == null) {
             throw syntaxError == null ? new HclException("nothing read") : syntaxError;

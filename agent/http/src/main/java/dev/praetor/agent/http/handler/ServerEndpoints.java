@@ -11,6 +11,7 @@ import dev.praetor.agent.http.handler.federation.FederationEndpoints;
 import dev.praetor.agent.http.handler.health.HealthEndpoints;
 import dev.praetor.agent.http.handler.intention.IntentionEndpoints;
 import dev.praetor.agent.http.handler.join.JoinEndpoints;
+import dev.praetor.agent.http.handler.kv.KvCheck;
 import dev.praetor.agent.http.handler.kv.KvEndpoint;
 import dev.praetor.agent.http.handler.operator.FeatureGateEndpoints;
 import dev.praetor.agent.http.handler.operator.OperatorEndpoints;
@@ -29,6 +30,7 @@ public final class ServerEndpoints {
 
     public static void register(Routes routes, Api api, AclGuard guard, EventStreams streams) {
         KvEndpoint.register(routes, api, streams);
+        KvCheck.register(routes, api, guard);
         SessionEndpoints.register(routes, api);
         QueryEndpoints.register(routes, api);
         ConfigEndpoints.register(routes, api);

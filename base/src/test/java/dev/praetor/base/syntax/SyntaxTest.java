@@ -1,0 +1,167 @@
+package dev.praetor.base.syntax;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.build.Seed;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+final class SyntaxTest {
+
+    private static final String SECRET = "hunter2";
+
+    private static String check(String key, byte[] value) {
+        SyntaxError error = Syntax.check(key, value);
+        return error == null ? "valid" : error.line() + ":" + error.column() + " " + error.reason();
+    }
+
+    private static String check(String key, String value) {
+        return check(key, value.getBytes(UTF_8));
+    }
+
+    @Test
+    void choosesTheFormatByExtension() {
+        assertThat(Syntax.of("shop/a.YAML")).isEqualTo(Syntax.YAML);
+        assertThat(Syntax.of("a.json/b")).isNull();
+        assertThat(Syntax.of("json")).isNull();
+        assertThat(check("shop/notes.txt", "{")).isEqualTo("valid");
+        assertThat(Syntax.check("a.json", "{]".getBytes(UTF_8)))
+                .extracting(SyntaxError::message)
+                .isEqualTo("invalid JSON at line 1, column 2: expected a key in double quotes");
+    }
+
+    @Test
+    void acceptsFilesAsPeopleSaveThem() {
+        for (String key : List.of("a.yml", "a.json", "a.properties", "a.hcl")) {
+            assertThat(check(key, "")).isEqualTo("valid");
+            assertThat(check(key, "\ufeff{\r\n  \"caf\u00e9\": \"\ud83d\ude00\"\r\n}\r\n"))
+                    .isEqualTo("valid");
+            assertThat(check(key, "{}".getBytes(UTF_16))).isEqualTo("1:1 the text is UTF-16; save it as UTF-8");
+            assertThat(check(key, "{}".getBytes(UTF_16LE))).isEqualTo("1:1 the text is UTF-16; save it as UTF-8");
+            assertThat(check(key, "\n# \u00e9".getBytes(ISO_8859_1))).startsWith("2:3 the text is not UTF-8");
+        }
+    }
+
+    @Test
+    void acceptsSpringsYaml() {
+        assertThat(check("a.yml", """
+            base: &base {size: 1}
+            more: &more [1]
+            pool:
+              <<: *base
+              <<: {other: 2}
+              size: ${SIZE:5}
+              list: *more
+            1: number
+            "1": string
+            ---
+            base: again
+            """)).isEqualTo("valid");
+    }
+
+    @Test
+    void acceptsAWordOnlyUnderAPropertyName() {
+        assertThat(check("shop/logging.level.org.springframework.http.converter.json", "DEBUG\n"))
+                .isEqualTo("valid");
+        assertThat(check("shop/media-types.a.json", "application/json")).isEqualTo("valid");
+        assertThat(check("shop.eu/flags.json", "undefined")).startsWith("1:1 expected a value");
+        assertThat(check("shop/flags.prod.json", "{")).startsWith("1:2 the text ends");
+    }
+
+    @Test
+    void locatesYamlErrors() {
+        assertThat(check("a.yml", "a:\n\tb: 1")).isEqualTo("2:1 indent with spaces, not tabs");
+        assertThat(check("a.yml", "v: @project.version@")).startsWith("1:4 a value cannot start with");
+        assertThat(check("a.yml", "a: 1\r\n  b: 2")).startsWith("2:4 unexpected ':'");
+        assertThat(check("a.yml", "a: 1\nb:2\nc: 3")).startsWith("2:1 expected ':'");
+        assertThat(check("a.yml", "a: 'x\nb: 2\n")).isEqualTo("1:4 a quoted string is not closed");
+        assertThat(check("a.yml", "a:\n  b: 1\n  'b': 2")).isEqualTo("3:3 this key is already set on line 2");
+        assertThat(check("a.yml", "a: &x 1\n---\nb: *x")).startsWith("3:4 this alias has no anchor");
+        assertThat(check("a.yml", "a: &x [*x]")).isEqualTo("1:8 this alias is inside its own anchor");
+        assertThat(check("a.yml", "\ud83d\ude00: \u0001")).isEqualTo("1:4 control characters are not allowed");
+    }
+
+    @Test
+    void locatesOtherErrors() {
+        assertThat(check("a.json", "{\"a\": {\"b\": 1,\n \"\\u0062\": 1}}")).startsWith("2:2 this key is already set");
+        assertThat(check("a.json", "[{\"a\": 1}, {\"a\": 1}]")).isEqualTo("valid");
+        assertThat(check("a.json", "\ufeff[1,]")).startsWith("1:4 expected a value");
+        assertThat(check("a.properties", "# c:\\users\na=1\na=c:\\users")).startsWith("3:5 \\u needs four");
+        assertThat(check("a.hcl", "a {}\na {}\nb = [{\n  c = d\n}]")).startsWith("4:7 expected a value");
+        assertThat(check("a.hcl", "{\n\"a\": @}")).startsWith("2:6 invalid character");
+    }
+
+    @Test
+    void limitsDepthAndAliases() {
+        assertThat(check("a.yml", "[".repeat(200) + "]".repeat(200))).isEqualTo("valid");
+        assertThat(check("a.yml", "[".repeat(500_000))).isEqualTo("1:201 nested more than 200 levels deep");
+        assertThat(check("a.yml", "- ".repeat(250_000))).isEqualTo("1:401 nested more than 200 levels deep");
+        assertThat(check("a.json", "[".repeat(500_000))).isEqualTo("1:1001 nested more than 1000 levels deep");
+        assertThat(check("a.hcl", "a=" + "[".repeat(500_000))).isEqualTo("1:203 nested more than 200 levels deep");
+        StringBuilder doubling = new StringBuilder("a0: &a0 x\n");
+        for (int i = 1; i < 100; i++) {
+            doubling.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
+        }
+        assertThat(check("a.yml", doubling.toString())).endsWith("the aliases expand to more than 1000000 nodes");
+    }
+
+    @Test
+    void mutatedDocumentsGetAPositionAndNeverAQuotation() {
+        Map<String, String> samples = new TreeMap<>(Map.of(
+                "a.yml", "%YAML 1.1\n---\nS: &S\n  - \"S\\n\"\n  - {S: !!str S, b: 'S'}\nb: *S\nc: |\n  S\n",
+                "a.json", "{\"S\": [\"S\\u00e9\", -1.5e3, true, null, {\"S\": {}}]}",
+                "a.hcl", "S \"S\" {\n  S = [\"${S}\", 0x1f, {S = true}] /* S */\n  b = <<S\nS x\nS\n}\n",
+                "a.properties", "S=S\\\n  S\\u00e9\n# S\n"));
+        String alphabet = "{}[]:,-?&*!|>'\"%@`#\\=<\n\r\t uUx09\u00e9\u0085";
+        Random random = new Random(Seed.VALUE);
+        samples.forEach((key, sample) -> {
+            assertThat(check(key, sample.replace("S", SECRET))).isEqualTo("valid");
+            int errors = 0;
+            for (int round = 0; round < Seed.rounds(3_000, 300_000); round++) {
+                StringBuilder text = new StringBuilder(sample);
+                for (int edits = 1 + random.nextInt(4); edits > 0; edits--) {
+                    int at = random.nextInt(text.length());
+                    text.replace(at, at + random.nextInt(3), "" + alphabet.charAt(random.nextInt(alphabet.length())));
+                }
+                String value = text.toString().replace("S", SECRET);
+                SyntaxError error = Syntax.check(key, value.getBytes(UTF_8));
+                if (error != null) {
+                    errors++;
+                    assertThat(error.message()).as(value).doesNotContain(SECRET.substring(0, 3), "\u00e9", "@");
+                    assertThat(error.line()).as(value).isBetween(1, value.split("[\n\r\u0085]", -1).length);
+                    assertThat(error.column()).as(value).isPositive();
+                }
+            }
+            assertThat(errors).isPositive();
+        });
+    }
+
+    @Test
+    void propertiesAgreeWithTheJdk() throws IOException {
+        List<String> pieces = List.of("a", "=", " ", "#", "!", "\n", "\r\n", "\\\\", "a\\\n b", "\\u00e9", "\\uz", "u");
+        Random random = new Random(Seed.VALUE);
+        for (int round = 0; round < 3_000; round++) {
+            StringBuilder text = new StringBuilder();
+            random.ints(8, 0, pieces.size()).forEach(piece -> text.append(pieces.get(piece)));
+            boolean valid = true;
+            try {
+                new Properties().load(new StringReader(text.toString()));
+            } catch (IllegalArgumentException malformed) {
+                valid = false;
+            }
+            assertThat(check("a.properties", text.toString()).equals("valid"))
+                    .as("%s", text)
+                    .isEqualTo(valid);
+        }
+    }
+}
