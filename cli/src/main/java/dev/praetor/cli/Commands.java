@@ -58,6 +58,7 @@ import dev.praetor.cli.command.kv.KvExportCommand;
 import dev.praetor.cli.command.kv.KvGetCommand;
 import dev.praetor.cli.command.kv.KvImportCommand;
 import dev.praetor.cli.command.kv.KvPutCommand;
+import dev.praetor.cli.command.kv.KvSyncCommand;
 import dev.praetor.cli.command.lock.LockCommand;
 import dev.praetor.cli.command.login.LoginCommand;
 import dev.praetor.cli.command.login.LogoutCommand;
@@ -224,6 +225,7 @@ final class Commands {
             case "kv get" -> new KvGetCommand();
             case "kv import" -> new KvImportCommand();
             case "kv put" -> new KvPutCommand();
+            case "kv sync" -> new KvSyncCommand();
             case "leave" -> new LeaveCommand();
             case "lock" -> new LockCommand();
             case "login" -> new LoginCommand();

@@ -21,6 +21,8 @@ import dev.praetor.model.kv.KeyPage;
 import dev.praetor.model.kv.KeyPageCodec;
 import dev.praetor.model.kv.KeyPageRequest;
 import dev.praetor.model.kv.KeyPageRequestCodec;
+import dev.praetor.model.kv.SyncRequest;
+import dev.praetor.model.kv.SyncRequestCodec;
 import dev.praetor.model.request.KeyListRequest;
 import dev.praetor.model.request.KeyListRequestCodec;
 import dev.praetor.model.request.KeyRequest;
@@ -82,6 +84,16 @@ public final class KvMethods {
             MethodMetrics.NONE.withTimer("kvs.apply"),
             Routing.ticketedWrite(),
             ExpiringKeyRequestCodec.INSTANCE,
+            Codecs.BOOL);
+
+    /** Writes and deletes keys under a prefix in one command. Returns whether anything changed. */
+    public static final Method<SyncRequest, Boolean> SYNC = new Method<>(
+            "Praetor.SyncKeys",
+            Feature.BASELINE,
+            PermissionRules.of(check(KEY, WRITE)),
+            RateClass.WRITE,
+            Routing.ticketedWrite(),
+            SyncRequestCodec.INSTANCE,
             Codecs.BOOL);
 
     /** Lists one page of the entries or key names under a prefix, or counts them. */

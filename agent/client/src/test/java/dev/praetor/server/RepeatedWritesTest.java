@@ -12,6 +12,9 @@ import dev.praetor.model.feature.FinishUpgradeRequest;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.KVSRequest;
+import dev.praetor.model.kv.SyncChanges;
+import dev.praetor.model.kv.SyncEntry;
+import dev.praetor.model.kv.SyncRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.Ticket;
 import dev.praetor.model.request.WriteRequest;
@@ -241,6 +244,24 @@ class RepeatedWritesTest {
                     .isTrue();
             assertThat(value("k" + onLeader)).isEqualTo("v");
         }
+    }
+
+    /** The transaction's result is far too large for a receipt, and a second application would fail its condition. */
+    @Test
+    void largeSyncSurvivesEveryFault() {
+        finishUpgrade();
+        for (Fault fault : Fault.values()) {
+            List<SyncEntry> set = IntStream.range(0, 2_000)
+                    .mapToObj(number -> new SyncEntry(Bytes.of("shop/" + number), Bytes.of(fault.name()), 0))
+                    .toList();
+            long planned = leader().node.consensus().snapshot().index();
+            SyncRequest sync = new SyncRequest(
+                    "", Bytes.of("shop/"), new SyncChanges(set, null), true, planned, "m", TestServer.NO_TOKEN);
+            assertThat(send(client, KvMethods.SYNC, sync, fault).value()).isTrue();
+            assertThat(value("shop/1999")).isEqualTo(fault.name());
+        }
+        lateWrites.forEach(Runnable::run);
+        assertThat(value("shop/0")).isEqualTo(Fault.FROZEN_LEADER.name());
     }
 
     /** The follower gives the write back when it sees the new leader. */

@@ -86,7 +86,7 @@ public final class Values {
             case "rollback -kind" -> List.of("config", "key");
             case "services deregister -id" -> names.localServiceIds();
             case "services export -name" -> names.services();
-            case "tls cert create -ca", "tls cert create -key" -> names.files(prefix);
+            case "kv export -dir", "tls cert create -ca", "tls cert create -key" -> names.files(prefix);
             case "watch -type" -> List.of("checks", "event", "key", "keyprefix", "nodes", "service", "services");
             default -> List.of();
         };
@@ -99,6 +99,12 @@ public final class Values {
         }
         return switch (command) {
             case "kv get", "kv put", "kv delete", "kv export", "lock" -> position == 0 ? names.keys(prefix) : List.of();
+            case "kv sync" -> {
+                if (position == 0) {
+                    yield names.files(prefix);
+                }
+                yield position == 1 ? names.keys(prefix) : List.of();
+            }
             case "intention create" -> given.containsKey("file") ? names.files(prefix) : services(position, 2);
             case "intention check", "intention delete", "intention get", "connect explain" -> services(position, 2);
             case "intention match" -> services(position, 1);

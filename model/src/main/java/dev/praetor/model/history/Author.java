@@ -11,12 +11,14 @@ import dev.praetor.model.wire.MsgpackWriter;
  * @param description the token's description at the time of the change
  * @param address the IP address of the HTTP client, or of the agent that sent the RPC
  * @param node the agent that received the request; empty for a write by a release that did not record it
+ * @param message the caller's description of a sync, such as a commit ID; otherwise empty
  */
-public record Author(String cause, String accessorId, String description, String address, String node) {
+public record Author(String cause, String accessorId, String description, String address, String node, String message) {
 
     public static final String REQUEST = "request";
     public static final String SESSION = "session";
     public static final String ROLLBACK = "rollback";
+    public static final String SYNC = "sync";
 
     public static final Author UNKNOWN = new Author("", "", "", "");
 
@@ -30,16 +32,24 @@ public record Author(String cause, String accessorId, String description, String
         this(cause, accessorId, description, address, "");
     }
 
+    public Author(String cause, String accessorId, String description, String address, String node) {
+        this(cause, accessorId, description, address, node, "");
+    }
+
     public Author withCause(String newCause) {
-        return new Author(newCause, accessorId, description, address, node);
+        return new Author(newCause, accessorId, description, address, node, message);
+    }
+
+    public Author withMessage(String newMessage) {
+        return new Author(cause, accessorId, description, address, node, newMessage);
     }
 
     /** Returns the author as callers without {@code acl:read} see it. */
     public Author redacted() {
-        return new Author(cause, accessorId, "", "");
+        return new Author(cause, accessorId, "", "", "", message);
     }
 
-    /** Writes all but the node as four msgpack values. Raft log entries and journals store this encoding. */
+    /** Writes all but the node and the message as four msgpack values. Raft log entries and journals store this encoding. */
     public void write(MsgpackWriter out) {
         out.string(cause);
         out.string(accessorId);
@@ -51,15 +61,27 @@ public record Author(String cause, String accessorId, String description, String
         return new Author(in.string(), in.string(), in.string(), in.string());
     }
 
-    /** Writes the node, if any. It must be the last value of a log entry or record, where earlier releases ignore it. */
+    /** Writes the node, unless nothing needs it. It follows the values that releases without it read. */
     public void writeNode(MsgpackWriter out) {
-        if (!node.isEmpty()) {
+        if (!node.isEmpty() || !message.isEmpty()) {
             out.string(node);
         }
     }
 
     /** Returns this author with the node that {@link #writeNode} wrote. */
     public Author readNode(MsgpackReader in) {
-        return in.hasRemaining() ? new Author(cause, accessorId, description, address, in.string()) : this;
+        return in.hasRemaining() ? new Author(cause, accessorId, description, address, in.string(), message) : this;
+    }
+
+    /** Writes the message, if any. It must be the last value of a log entry or record, where earlier releases ignore it. */
+    public void writeMessage(MsgpackWriter out) {
+        if (!message.isEmpty()) {
+            out.string(message);
+        }
+    }
+
+    /** Returns this author with the message that {@link #writeMessage} wrote. */
+    public Author readMessage(MsgpackReader in) {
+        return in.hasRemaining() ? withMessage(in.string()) : this;
     }
 }

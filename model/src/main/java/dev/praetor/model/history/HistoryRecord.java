@@ -65,6 +65,7 @@ public record HistoryRecord(
                 + id.length()
                 + author.accessorId().length()
                 + author.description().length()
+                + author.message().length()
                 + (before == null ? 0 : before.length())
                 + (after == null ? 0 : after.length());
     }

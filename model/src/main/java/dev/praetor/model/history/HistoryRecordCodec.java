@@ -63,6 +63,9 @@ public final class HistoryRecordCodec implements Codec<HistoryRecord> {
         if (!record.author().node().isEmpty()) {
             field(out, "Node", record.author().node());
         }
+        if (!record.author().message().isEmpty()) {
+            field(out, "Message", record.author().message());
+        }
         out.endObject();
         out.key("Before");
         HistoryObjects.writeJson(record, record.before(), out);
@@ -111,6 +114,7 @@ public final class HistoryRecordCodec implements Codec<HistoryRecord> {
         out.bytes(record.before());
         out.bytes(record.after());
         record.author().writeNode(out);
+        record.author().writeMessage(out);
         return out.toByteArray();
     }
 
@@ -135,6 +139,6 @@ public final class HistoryRecordCodec implements Codec<HistoryRecord> {
                 Author.read(in),
                 in.bytes(),
                 in.bytes());
-        return record.withAuthor(record.author().readNode(in));
+        return record.withAuthor(record.author().readNode(in).readMessage(in));
     }
 }

@@ -96,10 +96,10 @@ public final class Deduplication {
 
     private static <R> Reply<RpcResponse<R>> respond(
             TicketedWrite<?, R> write, Receipt receipt, Permissions permissions) {
-        if (receipt.result() == null) {
+        if (receipt.result() == null && write.needsResult()) {
             return Reply.failed(new RpcException("The result of the repeated write was too large to keep"));
         }
-        Object result = ReceiptResults.decode(receipt.result());
+        Object result = receipt.result() == null ? null : ReceiptResults.decode(receipt.result());
         if (result instanceof ApplyError rejection) {
             return Reply.failed(new RpcException(
                     ErrorCode.RECORDED_REJECTION,

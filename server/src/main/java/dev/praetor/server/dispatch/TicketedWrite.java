@@ -14,6 +14,11 @@ public interface TicketedWrite<Q, R> extends ServiceMethod<Q, R> {
      */
     R responseTo(@Nullable Object result, Permissions permissions);
 
+    /** Returns false if the command cannot fail, so that a result that was too large for its receipt is not missed. */
+    default boolean needsResult() {
+        return true;
+    }
+
     /** Returns the text that precedes the state machine's rejections. */
     default String errorPrefix() {
         return "";

@@ -50,8 +50,13 @@ public final class Proposals {
 
     /** Like {@link #by(Permissions)}, with another of the causes in {@link Author}. */
     public Proposals by(Permissions caller, String cause) {
-        return new Proposals(
-                consensus, proposer, Stamp.of(Authors.of(caller, cause)).with(caller.ticket()));
+        return by(caller, cause, "");
+    }
+
+    /** Like {@link #by(Permissions, String)}, with the caller's description of the write. */
+    public Proposals by(Permissions caller, String cause, String message) {
+        Author author = Authors.of(caller, cause).withMessage(message);
+        return new Proposals(consensus, proposer, Stamp.of(author).with(caller.ticket()));
     }
 
     /**

@@ -41,10 +41,15 @@ public record Stamp(
         out.string(leader);
         if (ticket == null) {
             author.writeNode(out);
+            if (!author.message().isEmpty()) {
+                // Nil takes the ticket's place.
+                out.bytes(null);
+            }
         } else {
             out.string(author.node());
             ticket.write(out);
         }
+        author.writeMessage(out);
     }
 
     public static Stamp read(MsgpackReader in) {
@@ -53,6 +58,7 @@ public record Stamp(
         long term = in.int64();
         String leader = in.string();
         Author withNode = author.readNode(in);
-        return new Stamp(millis, withNode, term, leader, in.hasRemaining() ? Ticket.read(in) : null);
+        Ticket ticket = in.hasRemaining() && !in.isNil() ? Ticket.read(in) : null;
+        return new Stamp(millis, withNode.readMessage(in), term, leader, ticket);
     }
 }

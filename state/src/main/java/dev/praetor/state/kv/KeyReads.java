@@ -5,11 +5,15 @@ import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
+import dev.praetor.state.tree.Cursor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** KV lookups, on a snapshot or within a transaction. */
 public final class KeyReads {
+
+    /** A key, and the index of its last write or its deletion. */
+    public record ChangedKey(Bytes key, @Unsigned long index) {}
 
     private KeyReads() {}
 
@@ -47,6 +51,25 @@ public final class KeyReads {
             end--;
         }
         return prefix.slice(0, end);
+    }
+
+    /** Returns a key under a prefix that changed after an index, or null. It misses deletions that have been reaped. */
+    public static @Nullable ChangedKey changedAfter(StateReader state, Bytes prefix, @Unsigned long index) {
+        byte[] row = KeyTables.rowKey(Scope.LOCAL, prefix);
+        Cursor<DirEntry> keys = state.table(KeyTables.KEYS).rows().prefix(row);
+        while (keys.next()) {
+            if (keys.value().raftIndex().modifyIndex() > index) {
+                return new ChangedKey(
+                        keys.value().key(), keys.value().raftIndex().modifyIndex());
+            }
+        }
+        Cursor<Tombstone> deleted = state.table(KeyTables.TOMBSTONES).rows().prefix(row);
+        while (deleted.next()) {
+            if (deleted.value().index() > index) {
+                return new ChangedKey(deleted.value().key(), deleted.value().index());
+            }
+        }
+        return null;
     }
 
     /** Returns an index after which no key under a prefix was written or deleted. */

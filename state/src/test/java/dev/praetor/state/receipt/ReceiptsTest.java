@@ -269,4 +269,20 @@ class ReceiptsTest {
             assertThat(Stamp.read(new MsgpackReader(out.toByteArray()))).isEqualTo(stamp);
         }
     }
+
+    @Test
+    void stampAppendsTheMessageToWhatEarlierReleasesRead() {
+        for (String node : List.of("", "n1")) {
+            Stamp earlier = new Stamp(1, new Author("sync", "", "", "", node), 2, "s1");
+            MsgpackWriter known = new MsgpackWriter();
+            earlier.write(known);
+            Stamp plain = new Stamp(1, earlier.author().withMessage("3f2a1c9"), 2, "s1");
+            for (Stamp stamp : List.of(plain, plain.with(new Ticket(-3, 4, 5, true)))) {
+                MsgpackWriter out = new MsgpackWriter();
+                stamp.write(out);
+                assertThat(out.toByteArray()).startsWith(known.toByteArray());
+                assertThat(Stamp.read(new MsgpackReader(out.toByteArray()))).isEqualTo(stamp);
+            }
+        }
+    }
 }

@@ -147,5 +147,6 @@ final class HandwrittenJson {
             @Key("AccessorID") String accessorId,
             String description,
             String address,
-            @OmitEmpty String node) {}
+            @OmitEmpty String node,
+            @OmitEmpty String message) {}
 }

@@ -4,6 +4,7 @@ import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.format.IndentedJson;
+import dev.praetor.cli.format.LineDiff;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -153,6 +154,10 @@ record Change(Map<String, @Nullable Object> fields) {
         String node = Fields.text(author, "Node");
         if (!node.isEmpty()) {
             parts.add("via " + quote(node));
+        }
+        String message = Fields.text(author, "Message");
+        if (!message.isEmpty()) {
+            parts.add("message " + GoQuote.quote(message));
         }
         return String.join(" ", parts);
     }

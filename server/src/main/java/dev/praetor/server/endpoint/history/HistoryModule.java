@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.history;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.history.EraseRequest;
 import dev.praetor.protocol.HistoryMethods;
+import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.journal.Journal;
 import dev.praetor.server.journal.JournalCopier;
@@ -20,7 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The history journal and its methods. */
+/** The history journal and its methods, and the sync of keys, which shares the mechanism of a rollback. */
 public final class HistoryModule implements ServerModule {
 
     private static final String DIRECTORY = "history";
@@ -77,6 +78,9 @@ public final class HistoryModule implements ServerModule {
                         context.proposals(),
                         context.settings().primary(),
                         context.settings().acl().keyList()));
+        registry.method(
+                KvMethods.SYNC,
+                new Sync(reads, context.proposals(), context.settings().acl().keyList()));
         registry.method(
                 HistoryMethods.ERASE,
                 (request, permissions) -> context.proposals()

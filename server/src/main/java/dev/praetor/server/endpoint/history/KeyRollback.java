@@ -1,33 +1,22 @@
 package dev.praetor.server.endpoint.history;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.base.go.GoQuote;
-import dev.praetor.base.memory.Budget;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
-import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryKind;
 import dev.praetor.model.history.HistoryObjects;
 import dev.praetor.model.history.HistoryRecord;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.history.RollbackRequest;
 import dev.praetor.model.kv.DirEntry;
-import dev.praetor.model.request.RaftIndex;
-import dev.praetor.model.txn.TxnKVOp;
-import dev.praetor.model.txn.TxnOp;
-import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.journal.JournalView;
 import dev.praetor.server.journal.PastStates;
 import dev.praetor.server.journal.ReadBudget;
 import dev.praetor.server.journal.Selection;
-import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.KeyReads;
-import dev.praetor.state.modules.MessageType;
 import java.util.Collection;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Plans the transaction that restores the values and flags of keys. */
 record KeyRollback(JournalView view, RollbackRequest request, Permissions permissions, boolean keyList) {
 
-    private static final int MAX_KEYS = 10_000;
-    private static final int MAX_BYTES = 8 << 20;
-
-    RollbackPlan plan() {
+    WritePlan plan() {
         NameFilter keys = request.names();
-        requireSomeAccess(keys);
+        KeyBatch.requireSomeAccess(permissions, keys);
         Selection selection = Selection.of(keys, HistoryKind.KEY);
         @Unsigned long to = view.resolveTarget(request.to(), selection.sections());
         view.requireNoRestore(to);
@@ -50,28 +36,13 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         RecordAccess access = RecordAccess.of(permissions.authorizer(), keys, keyList);
         // Before reading, because a plan from incomplete records could fail with a misleading error.
         requireNotEvicted(selection, to, access);
-        Collection<HistoryRecord> changes = changesToUndo(selection, to, access);
+        KeyBatch batch = new KeyBatch(view.state(), "rollback", "Nothing was rolled back");
+        Collection<HistoryRecord> changes = changesToUndo(selection, to, access, batch);
         requireNotEvicted(selection, to, access);
         PastStates.requireValues(view, selection, changes, permissions.authorizer());
-        RollbackGuard.requireUnchanged(view, request, selection, access::isVisible);
-        List<TxnOp> operations = changes.stream().map(this::operation).toList();
-        return new RollbackPlan(
-                view.index(),
-                operations.size(),
-                operations.isEmpty()
-                        ? null
-                        : new Command(MessageType.TXN, new TxnRequest("", operations, Responses.NO_TOKEN)));
-    }
-
-    /** Without this check, any caller could probe prefixes to learn which hidden keys have changed. */
-    private void requireSomeAccess(NameFilter keys) {
-        byte[] first = permissions
-                .authorizer()
-                .allowedNames(Resource.KEY, Access.WRITE)
-                .firstAllowed(keys.name().array());
-        if (first == null || !keys.matches(Bytes.wrap(first))) {
-            throw permissions.denied(Resource.KEY, Access.WRITE, keys.name().toString());
-        }
+        CasGuard.requireUnchanged(view, request, selection, access::isVisible);
+        changes.forEach(change -> undo(change, batch));
+        return batch.toPlan(view.index());
     }
 
     /** An evicted key may differ from its value at the point, so the rollback could not leave it alone either. */
@@ -92,28 +63,19 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
         return current == null || current.flags() != past.flags() || !Objects.equals(current.value(), past.value());
     }
 
-    private TxnOp operation(HistoryRecord change) {
-        DirEntry current = KeyReads.get(view.state(), change.name());
-        if (current != null && !current.session().isEmpty()) {
-            throw HistoryException.conflict("Nothing was rolled back: key "
-                    + GoQuote.quote(change.name().utf8()) + " is locked by a session");
-        }
+    private static void undo(HistoryRecord change, KeyBatch batch) {
         Bytes before = change.before();
-        DirEntry past = before == null ? null : HistoryObjects.key(change.name(), before);
-        DirEntry entry = new DirEntry(
-                current == null ? 0 : current.lockIndex(),
-                change.name(),
-                past == null ? 0 : past.flags(),
-                past == null ? null : past.value(),
-                "",
-                new RaftIndex(0, current == null ? 0 : current.raftIndex().modifyIndex()));
-        return new TxnOp(new TxnKVOp(past == null ? "delete-cas" : "cas", entry), null, null, null, null);
+        if (before == null) {
+            batch.add("delete-cas", change.name(), 0, null);
+        } else {
+            DirEntry past = HistoryObjects.key(change.name(), before);
+            batch.add("cas", change.name(), past.flags(), past.value());
+        }
     }
 
     /** Keeps only the keys that differ, and stops at the first one that is denied or exceeds a limit. */
-    private Collection<HistoryRecord> changesToUndo(Selection selection, @Unsigned long to, RecordAccess access) {
-        Budget keys = new Budget(MAX_KEYS, KeyRollback::tooLarge);
-        Budget bytes = new Budget(MAX_BYTES, KeyRollback::tooLarge);
+    private Collection<HistoryRecord> changesToUndo(
+            Selection selection, @Unsigned long to, RecordAccess access, KeyBatch batch) {
         Function<HistoryRecord, @Nullable HistoryRecord> admit = change -> {
             if (!differsNow(change)) {
                 return null;
@@ -123,8 +85,7 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
             Bytes value = before == null
                     ? null
                     : HistoryObjects.key(change.name(), before).value();
-            keys.charge(1);
-            bytes.charge((long) change.name().length() + (value == null ? 0 : value.length()));
+            batch.charge(change.name(), value);
             return change;
         };
         return view.firstChanges(selection, to, _ -> true, admit, new ReadBudget())
@@ -137,10 +98,5 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
                     ? permissions.denied(Resource.KEY, Access.WRITE, key.toString())
                     : permissions.deniedOnHidden(Resource.KEY, Access.WRITE);
         }
-    }
-
-    private static HistoryException tooLarge() {
-        return HistoryException.tooLarge("The rollback would change too much; the limits are " + MAX_KEYS + " keys and "
-                + MAX_BYTES + " bytes. Use a longer prefix");
     }
 }

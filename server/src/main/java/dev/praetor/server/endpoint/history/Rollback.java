@@ -40,22 +40,13 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
 
     @Override
     public Reply<RpcResponse<RollbackResponse>> call(RollbackRequest request, Permissions permissions) {
-        // Plan once without blocking other writes, so that a denied or invalid request does not delay them.
-        return reads.read(true, view -> plan(view, request, permissions))
-                .then(first -> {
-                    Command command = first.command();
-                    if (command == null) {
-                        return apply(proposals, first);
-                    }
-                    return proposals
-                            .by(permissions, Author.ROLLBACK)
-                            .holding(unchanged(request, command), request, held -> {
-                                Reply<RollbackPlan> current = held.state().index() == first.index()
-                                        ? Reply.of(first)
-                                        : reads.read(false, view -> plan(view, request, permissions));
-                                return current.then(plan -> apply(held, plan));
-                            });
-                })
+        return WritePlan.execute(
+                        reads,
+                        proposals.by(permissions, Author.ROLLBACK),
+                        request,
+                        view -> plan(view, request, permissions),
+                        command -> unchanged(request, command),
+                        Rollback::apply)
                 .map(Responses::unshared);
     }
 
@@ -64,7 +55,7 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
         return entry == null ? Precondition.onKeys(request.names()) : Precondition.onEntry(entry.kind(), entry.name());
     }
 
-    private static Reply<RollbackResponse> apply(Proposals proposals, RollbackPlan plan) {
+    private static Reply<RollbackResponse> apply(Proposals proposals, WritePlan plan) {
         Command command = plan.command();
         if (command == null) {
             return Reply.of(new RollbackResponse(plan.index(), 0));
@@ -79,7 +70,7 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
         });
     }
 
-    private RollbackPlan plan(JournalView view, RollbackRequest request, Permissions permissions) {
+    private WritePlan plan(JournalView view, RollbackRequest request, Permissions permissions) {
         if (request.kind().equals(HistoryKind.KEY.text())) {
             return new KeyRollback(view, request, permissions, keyList).plan();
         }
@@ -95,7 +86,7 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
         return planEntry(view, request, permissions);
     }
 
-    private static RollbackPlan planEntry(JournalView view, RollbackRequest request, Permissions permissions) {
+    private static WritePlan planEntry(JournalView view, RollbackRequest request, Permissions permissions) {
         String[] parts = request.names().name().utf8().split("/", 2);
         EntryKind kind = EntryKind.of(parts[0]);
         if (request.names().prefix() || kind == null || parts.length < 2) {
@@ -107,8 +98,8 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
         Selection selection = Selection.of(request.names(), HistoryKind.CONFIG);
         @Unsigned long to = view.resolveTarget(request.to(), selection.sections());
         view.requireNoRestore(to);
-        RollbackGuard.requireUnchanged(view, request, selection, _ -> true);
-        RollbackPlan nothing = new RollbackPlan(view.index(), 0, null);
+        CasGuard.requireUnchanged(view, request, selection, _ -> true);
+        WritePlan nothing = new WritePlan(view.index(), 0, null);
         Collection<HistoryRecord> changes = view.firstChanges(selection, to).values();
         if (changes.isEmpty()) {
             return nothing;
@@ -119,8 +110,6 @@ record Rollback(JournalReads reads, Proposals proposals, PrimarySettings primary
                 before == null ? null : HistoryObjects.decode(before, AnyEntryCodec.INSTANCE),
                 permissions,
                 view.state());
-        return write == null
-                ? nothing
-                : new RollbackPlan(view.index(), 1, new Command(MessageType.CONFIG_ENTRY, write));
+        return write == null ? nothing : new WritePlan(view.index(), 1, new Command(MessageType.CONFIG_ENTRY, write));
     }
 }

@@ -13,7 +13,6 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.Routes;
-import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.agent.http.events.EventStreams;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
@@ -128,18 +127,13 @@ public final class HistoryEndpoints {
         if (!parameters.has("to")) {
             throw new HttpError(400, "Missing to: pass the index, time or duration to roll back to");
         }
-        String cas = parameters.first("cas");
         RollbackRequest rollback = new RollbackRequest(
                 calls.common().datacenter(request),
                 parameters.text("kind"),
                 names,
                 HistoryParameters.point(parameters, "to"),
-                cas != null,
-                cas == null
-                        ? 0
-                        : Unsigned64.parse(
-                                cas,
-                                () -> new HttpError(400, "Invalid cas " + GoQuote.quote(cas) + ": must be an index")),
+                parameters.has("cas"),
+                HistoryParameters.cas(parameters),
                 token(request));
         return calls.call(HistoryMethods.ROLLBACK, rollback, request)
                 .map(result -> withIndex(

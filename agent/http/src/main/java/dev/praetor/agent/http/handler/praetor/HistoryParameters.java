@@ -5,11 +5,14 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Pages;
 import dev.praetor.agent.http.Parameters;
 import dev.praetor.agent.http.Request;
+import dev.praetor.agent.http.Unsigned64;
 import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.history.HistoryRequest;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.history.Point;
+import dev.praetor.model.wire.Unsigned;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +62,15 @@ public final class HistoryParameters {
             throw new HttpError(malformed.status(), malformed.reason());
         }
         return text;
+    }
+
+    /** Returns the index of a check-and-set condition, or 0 if there is none. */
+    static @Unsigned long cas(Parameters parameters) {
+        String cas = parameters.first("cas");
+        return cas == null
+                ? 0
+                : Unsigned64.parse(
+                        cas, () -> new HttpError(400, "Invalid cas " + GoQuote.quote(cas) + ": must be an index"));
     }
 
     /** An empty prefix must be explicit, so that a forgotten parameter does not select every key. */

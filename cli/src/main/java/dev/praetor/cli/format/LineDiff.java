@@ -1,11 +1,11 @@
-package dev.praetor.cli.command.history;
+package dev.praetor.cli.format;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
 /** Compares two texts line by line, with Myers' O(ND) algorithm. */
-final class LineDiff {
+public final class LineDiff {
 
     private static final int CONTEXT_LINES = 3;
 
@@ -15,7 +15,7 @@ final class LineDiff {
     private LineDiff() {}
 
     /** Returns the changed lines with some context. {@code ...} replaces the other lines. */
-    static List<String> withContext(List<String> before, List<String> after) {
+    public static List<String> withContext(List<String> before, List<String> after) {
         List<String> lines = full(before, after);
         BitSet shown = new BitSet();
         for (int i = 0; i < lines.size(); i++) {
@@ -35,7 +35,7 @@ final class LineDiff {
     }
 
     /** Returns every line, prefixed with {@code "- "}, {@code "+ "} or two spaces. */
-    static List<String> full(List<String> before, List<String> after) {
+    public static List<String> full(List<String> before, List<String> after) {
         // Entry i of row d is the position in "before" that is reached by removing i lines and adding d - i.
         List<int[]> rows = new ArrayList<>();
         for (int edits = 0; edits <= MAX_EDITS; edits++) {

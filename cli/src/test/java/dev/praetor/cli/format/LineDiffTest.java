@@ -1,4 +1,4 @@
-package dev.praetor.cli.command.history;
+package dev.praetor.cli.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,91 @@
+package dev.praetor.agent.http.handler.praetor;
+
+import static dev.praetor.agent.http.Endpoint.DATACENTER;
+
+import dev.praetor.agent.http.Api;
+import dev.praetor.agent.http.CommonParameters;
+import dev.praetor.agent.http.Handler;
+import dev.praetor.agent.http.HttpError;
+import dev.praetor.agent.http.JsonBody;
+import dev.praetor.agent.http.Parameters;
+import dev.praetor.agent.http.Request;
+import dev.praetor.agent.http.Response;
+import dev.praetor.agent.http.Responses;
+import dev.praetor.agent.http.Routes;
+import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.model.kv.BatchLimits;
+import dev.praetor.model.kv.SyncChanges;
+import dev.praetor.model.kv.SyncChangesCodec;
+import dev.praetor.model.kv.SyncEntry;
+import dev.praetor.model.kv.SyncRequest;
+import dev.praetor.model.kv.SyncResponse;
+import dev.praetor.model.kv.SyncResponseCodec;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.protocol.KvMethods;
+
+/** {@code PUT /v1/praetor/sync}: writes and deletes keys under a prefix atomically. */
+record SyncEndpoint(Api api) implements Handler {
+
+    /** Room for the largest sync in base64, with its JSON syntax. */
+    private static final int MAX_BODY_BYTES = 12 << 20;
+
+    static void register(Routes routes, Api api) {
+        routes.put(SyncRequest.PATH, "Write and delete many keys atomically")
+                .requiredQuery("prefix=PREFIX")
+                .query(DATACENTER, "cas=INDEX message=TEXT")
+                .body(SyncChanges.class)
+                .returns(SyncResponse.class)
+                .bodyLimit(MAX_BODY_BYTES)
+                .onWorker()
+                .handler(new SyncEndpoint(api));
+    }
+
+    @Override
+    public Reply<Response> handle(Request request) {
+        CommonParameters common = api.parameters();
+        common.rejectEnterprise(request);
+        Parameters parameters = request.parameters();
+        byte[] prefix = parameters.firstBytes("prefix");
+        if (prefix == null) {
+            throw new HttpError(400, "Missing prefix: pass the prefix of the keys, or an empty one for all keys");
+        }
+        SyncRequest sync = new SyncRequest(
+                common.datacenter(request),
+                Bytes.wrap(prefix),
+                changes(request),
+                parameters.has("cas"),
+                HistoryParameters.cas(parameters),
+                parameters.text("message"),
+                WriteRequest.reportingIndex(common.token(request)));
+        return api.praetorRouter()
+                .call(KvMethods.SYNC, sync, common.caller(request))
+                .map(written -> Responses.withIndex(
+                        Response.json(JsonWriter.encode(
+                                new SyncResponse(written.writeIndex(), written.value()), SyncResponseCodec.INSTANCE)),
+                        written));
+    }
+
+    private SyncChanges changes(Request request) {
+        if (request.bodyLength() > MAX_BODY_BYTES) {
+            throw new HttpError(
+                    413,
+                    "The request body exceeds the limit of " + MAX_BODY_BYTES + " bytes. A sync can change "
+                            + BatchLimits.TEXT);
+        }
+        SyncChanges changes = JsonBody.strict(request, SyncChangesCodec.INSTANCE, JsonBody.DECODE_FAILED);
+        long limit = api.settings().kvMaxValueSize();
+        for (SyncEntry entry : changes.setOrEmpty()) {
+            Bytes value = entry.value();
+            if (value != null && value.length() > limit) {
+                throw new HttpError(
+                        413,
+                        "The value of key " + GoQuote.quote(entry.key().utf8()) + " has " + value.length()
+                                + " bytes, and the limit is " + limit + " (limits.kv_max_value_size)");
+            }
+        }
+        return changes;
+    }
+}

@@ -1,0 +1,117 @@
+package dev.praetor.cli.command.kv;
+
+import dev.praetor.base.go.FileErrors;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.model.kv.DirEntry;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes keys as files for {@code kv export -dir}. It cannot leave the directory: that may contain only names that start
+ * with a dot, no such name is written, and so no path passes through a link or {@code ..}.
+ */
+final class DirectoryExport {
+
+    /**
+     * @param exported the number of keys that became a file or directory
+     * @param skipped a message for each other key
+     */
+    record Result(int exported, List<String> skipped) {}
+
+    private DirectoryExport() {}
+
+    static Result write(StoredKeys stored, String directory) throws ClientException {
+        Path root = prepare(directory);
+        NavigableSet<String> names = new TreeSet<>();
+        stored.entries().keySet().stream()
+                .filter(name -> KeyFiles.whyNoFile(name) == null)
+                .forEach(names::add);
+        List<String> skipped = new ArrayList<>();
+        for (Map.Entry<String, DirEntry> entry : stored.entries().entrySet()) {
+            String name = entry.getKey();
+            byte[] value = StoredKeys.valueOf(entry.getValue()).array();
+            String reason = whySkipped(name, value, names);
+            try {
+                reason = reason == null ? create(root, name, value) : reason;
+            } catch (IOException e) {
+                throw new ClientException(KeyFiles.show(directory + "/" + name) + ": " + FileErrors.reason(e));
+            }
+            if (reason != null) {
+                skipped.add("Key " + GoQuote.quote(stored.prefix() + name) + " cannot be a file: " + reason + ".");
+            }
+        }
+        return new Result(stored.entries().size() - skipped.size(), skipped);
+    }
+
+    private static Path prepare(String directory) throws ClientException {
+        if (directory.isEmpty()) {
+            throw new ClientException("-dir is empty. Use . for the current directory");
+        }
+        try {
+            Path root = Files.createDirectories(Path.of(directory)).toRealPath();
+            try (Stream<Path> entries = Files.list(root)) {
+                if (entries.anyMatch(entry -> !entry.getFileName().toString().startsWith("."))) {
+                    throw new ClientException(
+                            KeyFiles.show(directory) + ": the directory is not empty. Export into a new one");
+                }
+            }
+            return root;
+        } catch (IOException e) {
+            throw new ClientException(KeyFiles.show(directory) + ": " + FileErrors.reason(e));
+        } catch (InvalidPathException e) {
+            throw new ClientException(KeyFiles.show(directory) + ": " + e.getReason());
+        }
+    }
+
+    private static @Nullable String whySkipped(String name, byte[] value, NavigableSet<String> names) {
+        if (!names.contains(name)) {
+            return KeyFiles.whyNoFile(name);
+        }
+        if (KeyFiles.isFolder(name)) {
+            return value.length == 0 ? null : "it ends with a slash and has a value";
+        }
+        String below = names.ceiling(name + "/");
+        return below != null && below.startsWith(name + "/")
+                ? "other keys need a directory of that name, so \"kv sync -prune\" would delete it"
+                : null;
+    }
+
+    /** Returns null if the file or directory was created, or why this file system cannot have it. */
+    private static @Nullable String create(Path root, String name, byte[] value) throws IOException {
+        try {
+            Path path = root.resolve(name);
+            // Windows has drive letters and a second separator.
+            if (!path.startsWith(root)
+                    || (name.contains("\\")
+                            && root.getFileSystem().getSeparator().equals("\\"))) {
+                return "it is not a valid file name on this system";
+            }
+            if (KeyFiles.isFolder(name)) {
+                Files.createDirectories(path);
+                return null;
+            }
+            Files.createDirectories(path.getParent());
+            try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
+                out.write(value);
+            }
+            return null;
+        } catch (InvalidPathException e) {
+            return "it is not a valid file name on this system";
+        } catch (FileAlreadyExistsException e) {
+            return "this file system does not tell its name from another key's";
+        }
+    }
+}

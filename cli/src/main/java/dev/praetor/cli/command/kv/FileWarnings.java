@@ -1,0 +1,96 @@
+package dev.praetor.cli.command.kv;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.base.syntax.Syntax;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Collects the files that would probably not become the key or value that their author expects. Not thread-safe. */
+final class FileWarnings {
+
+    /** The files that are named for each kind of warning. */
+    private static final int MAX_NAMED = 5;
+
+    private static final Pattern LEFTOVER =
+            Pattern.compile("(?i).*(~|\\.(bak|orig|rej|swp|tmp))|#.*#|thumbs\\.db|desktop\\.ini");
+
+    private enum Kind {
+        LINE_ENDING("the line ending becomes part of the value. Use -trim to remove it"),
+        BYTE_ORDER_MARK("the byte order mark becomes part of the value. Save the file as UTF-8 without one"),
+        UTF_16("the value is UTF-16, which most applications cannot read. Save the file as UTF-8"),
+        LEFTOVER("this looks like a backup or system file. Delete it, or use -exclude"),
+        DECOMPOSED("the name has decomposed accents (Unicode NFD), so it differs from the same name when typed");
+
+        private final String text;
+
+        Kind(String text) {
+            this.text = text;
+        }
+    }
+
+    private final Map<Kind, List<String>> files = new EnumMap<>(Kind.class);
+
+    /** Returns a value without its line ending, if it is one line of text in a file without a known extension. */
+    static Bytes trim(String name, Bytes value) {
+        int last = value.length() - 1;
+        if (last < 0
+                || value.indexOf(Bytes.of("\n"), 0) != last
+                || Syntax.of(name) != null
+                || ValueDiff.text(value) == null) {
+            return value;
+        }
+        return value.slice(0, last > 0 && value.at(last - 1) == '\r' ? last - 1 : last);
+    }
+
+    /** @param shown the file's path for messages */
+    void check(String name, String shown, Bytes value) {
+        if (trim(name, value).length() < value.length()) {
+            add(Kind.LINE_ENDING, shown);
+        }
+        if (Syntax.of(name) == null && value.startsWith(Bytes.of("\ufeff"))) {
+            add(Kind.BYTE_ORDER_MARK, shown);
+        }
+        if (isUtf16(value)) {
+            add(Kind.UTF_16, shown);
+        }
+        if (LEFTOVER.matcher(name.substring(name.lastIndexOf('/') + 1)).matches()) {
+            add(Kind.LEFTOVER, shown);
+        }
+        if (!Normalizer.isNormalized(name, Normalizer.Form.NFC)) {
+            add(Kind.DECOMPOSED, shown);
+        }
+    }
+
+    /** Looks for a byte order mark, or for two ASCII characters of two bytes each. */
+    private static boolean isUtf16(Bytes value) {
+        if (value.length() < 4 || value.length() % 2 != 0) {
+            return false;
+        }
+        int start = (value.at(0) & 0xff) << 8 | (value.at(1) & 0xff);
+        return start == 0xfffe || start == 0xfeff || isWideAscii(value, 0) || isWideAscii(value, 1);
+    }
+
+    private static boolean isWideAscii(Bytes value, int low) {
+        return value.at(low) >= ' ' && value.at(1 - low) == 0 && value.at(2 + low) >= ' ' && value.at(3 - low) == 0;
+    }
+
+    private void add(Kind kind, String file) {
+        files.computeIfAbsent(kind, _ -> new ArrayList<>()).add(file);
+    }
+
+    /** Returns one message for each kind of warning. */
+    List<String> messages() {
+        List<String> messages = new ArrayList<>();
+        files.forEach((kind, names) -> {
+            int named = Math.min(names.size(), MAX_NAMED);
+            messages.add(String.join(", ", names.subList(0, named))
+                    + (names.size() > named ? " and " + (names.size() - named) + " more" : "") + ": " + kind.text
+                    + ".");
+        });
+        return messages;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.praetor.cli.command.kv;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.syntax.Syntax;
+import dev.praetor.base.syntax.SyntaxError;
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.model.kv.BatchLimits;
+import dev.praetor.model.kv.DirEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Compares a directory with the stored keys. It keeps only the changed files in memory and stops at the limits of a
+ * sync, so the directory may be much larger than those. Plans once; not thread-safe.
+ */
+final class SyncPlanner {
+
+    /** The syntax errors that one run lists. */
+    private static final int MAX_LISTED = 20;
+
+    record Options(boolean prune, boolean trim, boolean validate) {}
+
+    /** @param changes sorted by key */
+    record Plan(List<KeyChange> changes, List<String> warnings) {}
+
+    private final SourceDirectory source;
+    private final StoredKeys stored;
+    private final Options options;
+    private final List<KeyChange> changes = new ArrayList<>();
+    private final List<String> syntaxErrors = new ArrayList<>();
+    private final FileWarnings warnings = new FileWarnings();
+    private long bytes;
+
+    SyncPlanner(SourceDirectory source, StoredKeys stored, Options options) {
+        this.source = source;
+        this.stored = stored;
+        this.options = options;
+    }
+
+    Plan plan() throws ClientException {
+        for (SourceDirectory.File file : source.files()) {
+            compare(file);
+        }
+        requireValidSyntax();
+        if (options.prune()) {
+            for (Map.Entry<String, DirEntry> entry : stored.entries().entrySet()) {
+                if (isPruned(entry.getKey(), entry.getValue())) {
+                    add(new KeyChange(stored.prefix() + entry.getKey(), entry.getValue(), null));
+                }
+            }
+        }
+        changes.sort(Comparator.comparing(KeyChange::key));
+        return new Plan(changes, warnings.messages());
+    }
+
+    /** A folder with a value cannot be a file, so it stays, like every other such key. */
+    private boolean isPruned(String name, DirEntry entry) {
+        return source.lacks(name)
+                && (!KeyFiles.isFolder(name) || StoredKeys.valueOf(entry).isEmpty());
+    }
+
+    private void compare(SourceDirectory.File file) throws ClientException {
+        String name = file.name();
+        DirEntry before = stored.entries().get(name);
+        if (file.size() > BatchLimits.MAX_BYTES
+                && (before == null || StoredKeys.valueOf(before).length() != file.size())) {
+            throw source.error(name, "it has " + file.size() + " bytes, and a sync can write " + BatchLimits.MAX_BYTES);
+        }
+        Bytes content = Bytes.wrap(source.read(file));
+        Bytes value = options.trim() ? FileWarnings.trim(name, content) : content;
+        if (before != null && StoredKeys.valueOf(before).equals(value)) {
+            return;
+        }
+        add(new KeyChange(stored.prefix() + name, before, value));
+        warnings.check(name, source.show(name), value);
+        SyntaxError error = options.validate() ? Syntax.check(name, value.array()) : null;
+        if (error != null) {
+            syntaxErrors.add(source.show(name) + ": " + error.message());
+        }
+    }
+
+    private void add(KeyChange change) throws ClientException {
+        DirEntry before = change.before();
+        if (before != null && !before.session().isEmpty()) {
+            throw new ClientException("key " + GoQuote.quote(change.key()) + " is locked by a session");
+        }
+        bytes += change.size();
+        if (changes.size() == BatchLimits.MAX_KEYS || bytes > BatchLimits.MAX_BYTES) {
+            throw new ClientException("the sync would change too much; the limits are " + BatchLimits.TEXT
+                    + ". Sync the subdirectories one at a time");
+        }
+        changes.add(change);
+    }
+
+    private void requireValidSyntax() throws ClientException {
+        int count = syntaxErrors.size();
+        if (count > 0) {
+            throw new ClientException(KeyFiles.count(count, "file") + (count == 1 ? " is" : " are")
+                    + " invalid. To skip this check, pass -validate=false.\n"
+                    + String.join("\n", syntaxErrors.subList(0, Math.min(count, MAX_LISTED)))
+                    + (count > MAX_LISTED ? "\nand " + (count - MAX_LISTED) + " more" : ""));
+        }
+    }
+}

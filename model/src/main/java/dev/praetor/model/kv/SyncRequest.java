@@ -1,0 +1,43 @@
+package dev.praetor.model.kv;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.model.request.AddressedWrite;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.Inline;
+import dev.praetor.model.wire.Unsigned;
+import java.util.Arrays;
+
+/**
+ * Writes and deletes keys under a prefix in one command.
+ *
+ * @param prefix empty, or ends with a slash
+ * @param checked whether the request fails if a key under the prefix changed after {@code cas}
+ * @param message stored with the history records
+ */
+@GoStruct("SyncRequest")
+public record SyncRequest(
+        String datacenter,
+        Bytes prefix,
+        SyncChanges changes,
+        boolean checked,
+        @Unsigned long cas,
+        String message,
+        @Inline WriteRequest writeRequest)
+        implements AddressedWrite {
+
+    public static final String PATH = "/v1/praetor/sync";
+
+    /** Small, because every history record of the sync repeats the message. */
+    public static final int MAX_MESSAGE_BYTES = 256;
+
+    /** Returns a prefix that ends with a slash, so that {@code shop} does not select {@code shop-dev/}. */
+    public static Bytes directory(Bytes prefix) {
+        if (prefix.isEmpty() || prefix.at(prefix.length() - 1) == '/') {
+            return prefix;
+        }
+        byte[] longer = Arrays.copyOf(prefix.array(), prefix.length() + 1);
+        longer[prefix.length()] = '/';
+        return Bytes.wrap(longer);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.praetor.server.endpoint.history;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.history.HistoryException;
+import dev.praetor.model.history.HistoryKind;
+import dev.praetor.model.history.NameFilter;
+import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.kv.SyncEntry;
+import dev.praetor.model.kv.SyncRequest;
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.journal.JournalView;
+import dev.praetor.server.journal.Selection;
+import dev.praetor.state.kv.KeyReads;
+import dev.praetor.state.kv.KeyReads.ChangedKey;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Plans the transaction of a sync. */
+record KeySync(JournalView view, SyncRequest request, Permissions permissions, boolean keyList) {
+
+    private static final String OUTCOME = "Nothing was written";
+
+    static NameFilter selection(SyncRequest request) {
+        return new NameFilter(SyncRequest.directory(request.prefix()), true);
+    }
+
+    WritePlan plan() {
+        NameFilter keys = selection(request);
+        validate(keys);
+        KeyBatch.requireSomeAccess(permissions, keys);
+        if (request.checked()) {
+            requireUnchanged(keys, request.cas());
+        }
+        KeyBatch batch = new KeyBatch(view.state(), "sync", OUTCOME);
+        for (SyncEntry entry : request.changes().setOrEmpty()) {
+            DirEntry current = KeyReads.get(view.state(), entry.key());
+            if (current == null || !orEmpty(current.value()).equals(orEmpty(entry.value()))) {
+                batch.charge(entry.key(), entry.value());
+                batch.add("set", entry.key(), current == null ? entry.flags() : current.flags(), entry.value());
+            }
+        }
+        for (Bytes key : request.changes().deleteOrEmpty()) {
+            if (KeyReads.get(view.state(), key) != null) {
+                batch.charge(key, null);
+                batch.add("delete", key, 0, null);
+            }
+        }
+        return batch.toPlan(view.index());
+    }
+
+    private static Bytes orEmpty(@Nullable Bytes value) {
+        return Objects.requireNonNullElse(value, Bytes.EMPTY);
+    }
+
+    private void validate(NameFilter keys) {
+        int length = Bytes.of(request.message()).length();
+        if (length > SyncRequest.MAX_MESSAGE_BYTES) {
+            throw HistoryException.invalid(
+                    "Invalid message: it has " + length + " bytes, and the limit is " + SyncRequest.MAX_MESSAGE_BYTES);
+        }
+        Set<Bytes> seen = new HashSet<>();
+        request.changes().setOrEmpty().forEach(entry -> validate(entry.key(), keys, seen));
+        request.changes().deleteOrEmpty().forEach(key -> validate(key, keys, seen));
+    }
+
+    /** An unchanged key needs permission too, because the response would otherwise confirm a guess of its value. */
+    private void validate(Bytes key, NameFilter keys, Set<Bytes> seen) {
+        if (key.isEmpty()) {
+            throw HistoryException.invalid("Missing key name");
+        }
+        if (!keys.matches(key)) {
+            throw HistoryException.invalid(
+                    "Invalid key " + GoQuote.quote(key.utf8()) + ": it must start with the prefix "
+                            + GoQuote.quote(keys.name().utf8()));
+        }
+        if (!seen.add(key)) {
+            throw HistoryException.invalid("Invalid key " + GoQuote.quote(key.utf8()) + ": it is listed twice");
+        }
+        permissions.require(Access.WRITE, key);
+    }
+
+    /**
+     * The state decides as long as it has the tombstones since the index, so this also works without history. Once they
+     * are reaped, only the journal knows whether one of them was under the prefix.
+     */
+    private void requireUnchanged(NameFilter keys, @Unsigned long cas) {
+        if (Long.compareUnsigned(cas, view.index()) > 0) {
+            throw HistoryException.future("cas", Long.toUnsignedString(cas));
+        }
+        CasGuard.requireNoRestore(view, cas, OUTCOME);
+        if (KeyReads.lastChange(view.state(), keys.name()) <= cas) {
+            return;
+        }
+        RecordAccess access = RecordAccess.of(permissions.authorizer(), keys, keyList);
+        ChangedKey changed = KeyReads.changedAfter(view.state(), keys.name(), cas);
+        if (changed != null) {
+            String name = access.isKeyVisible(changed.key())
+                    ? GoQuote.quote(changed.key().utf8())
+                    : "a key that ACLs hide";
+            throw CasGuard.changed(OUTCOME, name, changed.index(), cas);
+        }
+        Selection selection = Selection.of(keys, HistoryKind.KEY);
+        CasGuard.requireUnchanged(view, cas, selection, access::isVisible, OUTCOME);
+        view.requireNotEvicted(selection, cas, access::isKeyVisible);
+    }
+}
