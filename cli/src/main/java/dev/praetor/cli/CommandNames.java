@@ -98,6 +98,7 @@ final class CommandNames {
         {"kv get", "Reads or lists keys"},
         {"kv import", "Imports keys from JSON"},
         {"kv put", "Writes a key"},
+        {"kv status", "Shows which instances applied a prefix"},
         {"leave", "Leaves the cluster gracefully and stops the agent"},
         {"lock", "Runs a command while holding a distributed lock"},
         {"login", "Logs in with an auth method to obtain an ACL token"},
@@ -171,6 +172,7 @@ final class CommandNames {
     private static final Set<String> EXTENSIONS = Set.of(
             "connect explain",
             "connect proxies",
+            "kv status",
             "operator feature",
             "operator finish-upgrade",
             "operator raft recover",

@@ -58,6 +58,7 @@ import dev.praetor.cli.command.kv.KvExportCommand;
 import dev.praetor.cli.command.kv.KvGetCommand;
 import dev.praetor.cli.command.kv.KvImportCommand;
 import dev.praetor.cli.command.kv.KvPutCommand;
+import dev.praetor.cli.command.kv.KvStatusCommand;
 import dev.praetor.cli.command.lock.LockCommand;
 import dev.praetor.cli.command.login.LoginCommand;
 import dev.praetor.cli.command.login.LogoutCommand;
@@ -220,6 +221,7 @@ final class Commands {
                   Run a subcommand with -h for details.
                 """, subcommandHelp("kv"));
             case "kv delete" -> new KvDeleteCommand();
+            case "kv status" -> new KvStatusCommand();
             case "kv export" -> new KvExportCommand();
             case "kv get" -> new KvGetCommand();
             case "kv import" -> new KvImportCommand();

@@ -24,6 +24,7 @@ public final class AllMethods {
                     CatalogMethods.class,
                     ClusterCaMethods.class,
                     ConfigMethods.class,
+                    ConfigReportMethods.class,
                     ConnectCaMethods.class,
                     CoordinateMethods.class,
                     DiscoveryChainMethods.class,

@@ -29,6 +29,7 @@ import dev.praetor.server.endpoint.peering.PeeringModule;
 import dev.praetor.server.endpoint.praetor.PraetorModule;
 import dev.praetor.server.endpoint.query.QueryModule;
 import dev.praetor.server.endpoint.removal.RemovalModule;
+import dev.praetor.server.endpoint.report.ReportModule;
 import dev.praetor.server.endpoint.session.SessionModule;
 import dev.praetor.server.endpoint.status.StatusModule;
 import dev.praetor.server.endpoint.txn.TxnModule;
@@ -79,6 +80,7 @@ final class ServerModules {
                 new AclModule(),
                 new ConfigModule(gateways::statusWritten),
                 new RemovalModule(),
+                new ReportModule(),
                 new KvModule(sessions.lockDelays()),
                 sessions,
                 operator,

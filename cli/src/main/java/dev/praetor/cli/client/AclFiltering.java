@@ -34,6 +34,7 @@ public enum AclFiltering {
         CHANGES("changes", "read access to the changed objects"),
         CHECKS("checks", "node:read and service:read"),
         CONFIG_ENTRIES("config entries", "read access to their services or to the mesh"),
+        CONFIG_REPORTS("config reports", "service:read and key:read"),
         EVENTS("events", "event:read"),
         INSTANCES("service instances", "node:read and service:read"),
         INTENTIONS("intentions", "read access to the intentions of their services"),

@@ -98,7 +98,8 @@ public final class Values {
             return dataFiles(prefix);
         }
         return switch (command) {
-            case "kv get", "kv put", "kv delete", "kv export", "lock" -> position == 0 ? names.keys(prefix) : List.of();
+            case "kv get", "kv put", "kv delete", "kv export", "kv status", "lock" ->
+                position == 0 ? names.keys(prefix) : List.of();
             case "intention create" -> given.containsKey("file") ? names.files(prefix) : services(position, 2);
             case "intention check", "intention delete", "intention get", "connect explain" -> services(position, 2);
             case "intention match" -> services(position, 1);

@@ -32,6 +32,9 @@ public record Feature(String name) {
     /** Erasing past values from the history journal. Recording and reading history are not gated. */
     public static final Feature HISTORY = new Feature("history");
 
+    /** Reports of which configuration each service instance has applied. */
+    public static final Feature CONFIG_REPORTS = new Feature("config-reports");
+
     /** Keys that expire. */
     public static final Feature TTL = new Feature("ttl");
 

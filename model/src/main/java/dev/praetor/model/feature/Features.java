@@ -11,6 +11,7 @@ public final class Features {
             Feature.BACKUP,
             Feature.CA_ROTATION,
             Feature.BACKUP_SCHEDULE,
+            Feature.CONFIG_REPORTS,
             Feature.HEARTBEATS,
             Feature.HISTORY,
             Feature.ID_CASE,

@@ -1,5 +1,6 @@
 package dev.praetor.client;
 
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -82,6 +83,65 @@ public interface Configuration {
      */
     default Watch<SortedMap<String, String>> watchKeys() {
         throw new UnsupportedOperationException("watchKeys");
+    }
+
+    /**
+     * Like {@link #watchKeys}, with the index to {@linkplain #reporter report}. The watch also changes if only the
+     * index does, for example because a change was undone before it arrived. Report that index too.
+     *
+     * @return the watch
+     */
+    default Watch<KeySnapshot> watchSnapshots() {
+        throw new UnsupportedOperationException("watchSnapshots");
+    }
+
+    /**
+     * Returns a view of this configuration that reports to the cluster whether its values are valid. A version of the
+     * keys is rejected if a {@link #bind}, {@link #watch} or {@link #get} of such a view rejects it, and applied
+     * otherwise. The token needs {@code service:write} on the instance.
+     *
+     * {@snippet lang = java :
+     * Registration registered = client.services().register(Service.named("myapp").port(8080));
+     * int limit = client.configuration("myapp/config").reportingAs(registered.id()).get("rate-limit", 100);
+     * }
+     *
+     * @param serviceId the ID of an instance that is registered through the client's agent, or will be
+     * @return the view
+     */
+    default Configuration reportingAs(String serviceId) {
+        throw new UnsupportedOperationException("reportingAs");
+    }
+
+    /**
+     * Returns a reporter for this prefix. An instance has one report per prefix, so create only one.
+     *
+     * @param serviceId the ID of an instance that is registered through the client's agent, or will be
+     * @return the reporter
+     */
+    default ConfigReporter reporter(String serviceId) {
+        return reporter("", serviceId);
+    }
+
+    /**
+     * Like {@link #reporter(String)}, for any instance in the catalog.
+     *
+     * @param node the instance's node
+     * @param serviceId the instance's ID
+     * @return the reporter
+     */
+    default ConfigReporter reporter(String node, String serviceId) {
+        throw new UnsupportedOperationException("reporter");
+    }
+
+    /**
+     * Lists the reports on this prefix and on those above and below it. Omits those for which the token lacks {@code
+     * service:read} or {@code key:read}.
+     *
+     * @return the reports, ordered by service, node, service ID and prefix
+     * @throws RefusedException if the cluster does not support reports
+     */
+    default List<ConfigReport> reports() {
+        throw new UnsupportedOperationException("reports");
     }
 
     /**

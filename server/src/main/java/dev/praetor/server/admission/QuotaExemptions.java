@@ -5,6 +5,7 @@ import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.heartbeat.HeartbeatAgentsUpdate;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.peering.PeeringWrite;
+import dev.praetor.model.report.ReportWrite;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
@@ -63,6 +64,7 @@ final class QuotaExemptions {
             case SessionRequest write -> write.op().equals("destroy");
             case TxnRequest transaction ->
                 transaction.ops() == null || transaction.ops().stream().allMatch(QuotaExemptions::addsNothing);
+            case ReportWrite write -> write.withdraw();
             case PeeringWrite write -> write.op().equals(PeeringWrite.MARK_DELETED);
             // The leader registers gossip members and their health.
             case RegisterRequest _ -> byLeader;

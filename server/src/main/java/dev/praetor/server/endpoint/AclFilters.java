@@ -16,6 +16,7 @@ import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServiceName;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.session.Session;
 import dev.praetor.server.watch.AclFilter;
 import dev.praetor.state.config.HealthWithThresholds;
@@ -35,6 +36,11 @@ public final class AclFilters {
             List.of(Resource.KEY),
             (permissions, entry) ->
                     permissions.allows(Resource.KEY, Access.READ, entry.key().array()));
+
+    public static final AclFilter<List<InstanceReport>> CONFIG_REPORTS = rows(
+            List.of(Resource.SERVICE, Resource.KEY),
+            (permissions, report) -> permissions.allows(Resource.SERVICE, Access.READ, report.serviceName())
+                    && permissions.allows(Resource.KEY, Access.READ, report.prefix()));
 
     public static final AclFilter<List<Session>> SESSIONS =
             rows(List.of(Resource.SESSION), (permissions, session) -> canRead(permissions, session));

@@ -112,6 +112,20 @@ public final class CatalogReads {
                 .toList();
     }
 
+    /** Returns the worst status of an instance's checks and its node's. As in discovery, an unknown status is a warning. */
+    public static String health(StateReader state, ServiceInstance instance) {
+        String worst = HealthCheck.PASSING;
+        for (String owner : List.of("", instance.service().id())) {
+            for (HealthCheck check : checks(state, instance.node(), owner)) {
+                if (check.isCritical()) {
+                    return HealthCheck.CRITICAL;
+                }
+                worst = check.isPassing() ? worst : HealthCheck.WARNING;
+            }
+        }
+        return worst;
+    }
+
     /** Returns whether node metadata contains all pairs of a filter. */
     static boolean matches(@Nullable Map<String, String> meta, Map<String, String> filter) {
         return filter.isEmpty() || (meta != null && meta.entrySet().containsAll(filter.entrySet()));

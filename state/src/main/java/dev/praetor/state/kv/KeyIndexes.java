@@ -19,9 +19,14 @@ final class KeyIndexes {
 
     /** Returns the index for a prefix: the maximum of its rows, its tombstones and the floor. */
     static @Unsigned long ofPrefix(StateReader state, byte[] prefix) {
+        return Math.max(ofRows(state, prefix), Counters.keysFloor(state));
+    }
+
+    /** Like {@link #ofPrefix}, without the floor. */
+    static @Unsigned long ofRows(StateReader state, byte[] prefix) {
         @Unsigned long rows = state.table(KeyTables.KEYS).rows().mark(prefix);
         @Unsigned long tombstones = state.table(KeyTables.TOMBSTONES).rows().mark(prefix);
-        return Math.max(Math.max(rows, tombstones), Counters.keysFloor(state));
+        return Math.max(rows, tombstones);
     }
 
     /** Returns the index for a list. An empty list uses the watched prefix, so that blocking resumes from there. */

@@ -49,6 +49,14 @@ public final class KeyReads {
         return prefix.slice(0, end);
     }
 
+    /**
+     * Returns whether a key under a prefix was written or deleted after an index. Deletions count only until their
+     * tombstones are reaped, whereas {@link #lastChange} assumes that every reaped tombstone was under the prefix.
+     */
+    public static boolean isKnownToDiffer(StateReader state, Bytes prefix, @Unsigned long index) {
+        return Long.compareUnsigned(KeyIndexes.ofRows(state, KeyTables.rowKey(Scope.LOCAL, prefix)), index) > 0;
+    }
+
     /** Returns an index after which no key under a prefix was written or deleted. */
     public static @Unsigned long lastChange(StateReader state, Bytes prefix) {
         return KeyIndexes.ofPrefix(state, KeyTables.rowKey(Scope.LOCAL, prefix));

@@ -14,6 +14,7 @@ import dev.praetor.state.catalog.ServiceSummary;
 import dev.praetor.state.catalog.TagCounts;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.mesh.VirtualIpStore;
+import dev.praetor.state.report.ReportStateModule;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +46,9 @@ public final class ServiceStore {
         if (existing != null) {
             if (CatalogEquality.same(existing.service(), stored)) {
                 return;
+            }
+            if (!existing.service().service().equals(stored.service())) {
+                ReportStateModule.removeForInstance(transaction, node, service.id());
             }
             createIndex = existing.service().raftIndex().createIndex();
         }
@@ -88,11 +92,12 @@ public final class ServiceStore {
         removeRow(node, id);
     }
 
-    /** Removes an instance, if it exists, but not its checks. */
+    /** Removes an instance and its config reports, if it exists, but not its checks. */
     public void removeRow(String node, String id) {
         ServiceInstance removed = transaction.remove(CatalogTables.SERVICES, CatalogTables.serviceKey(node, id));
         if (removed != null) {
             summarize(removed.service(), null);
+            ReportStateModule.removeForInstance(transaction, node, id);
         }
     }
 

@@ -20,6 +20,7 @@ import dev.praetor.state.operator.AutopilotStateModule;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.query.PreparedQueryStateModule;
 import dev.praetor.state.receipt.Receipts;
+import dev.praetor.state.report.ReportStateModule;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.settings.SettingsStateModule;
 import dev.praetor.state.system.SystemStateModule;
@@ -49,6 +50,7 @@ public final class StateModules {
             PreparedQueryStateModule.MODULE,
             Receipts.MODULE,
             ReplayStateModule.MODULE,
+            ReportStateModule.MODULE,
             SessionStateModule.MODULE,
             SettingsStateModule.MODULE,
             SystemStateModule.MODULE,

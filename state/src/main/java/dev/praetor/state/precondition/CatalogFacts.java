@@ -5,6 +5,7 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.RegisterRequest;
+import dev.praetor.model.report.ReportWrite;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
@@ -90,6 +91,10 @@ public final class CatalogFacts {
                 collector.addNode(deregister.node(), "");
                 collector.addInstance(deregister.node(), deregister.serviceId());
                 collector.addStoredCheck(deregister.node(), deregister.checkId());
+            }
+            case ReportWrite write -> {
+                collector.addNode(write.report().node(), "");
+                collector.addInstance(write.report().node(), write.report().serviceId());
             }
             case TxnRequest transaction -> Effects.each(transaction.ops(), collector::addOperation);
             default -> throw new IllegalArgumentException("not a catalog request: " + request.getClass());

@@ -41,6 +41,7 @@ import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.query.QueryTables;
+import dev.praetor.state.report.ReportStateModule;
 import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Table;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ public final class Effects {
             CaStateModule.CONNECT_CA_LEAF,
             BackupStateModule.REPORT_BACKUPS,
             HeartbeatStateModule.UPDATE,
+            ReportStateModule.REPORT_CONFIG,
             PeeringStateModule.SYNC,
             PeeringStateModule.TRUST_BUNDLE,
             VirtualIpStateModule.ENABLE_VIRTUAL_IPS,

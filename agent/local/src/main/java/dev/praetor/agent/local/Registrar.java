@@ -254,6 +254,11 @@ public final class Registrar {
         return runners.updateTtl(id, status, output) ? push.push() : null;
     }
 
+    /** Tries again to write what the catalog lacks. Completes after the attempt, whether or not it succeeded. */
+    public Reply<Done> sync() {
+        return push.push();
+    }
+
     /** Enables or disables node maintenance mode. Enabling it again keeps the original reason. */
     public Reply<Done> nodeMaintenance(boolean enable, String reason, String token) {
         return maintenance(Maintenance.ofNode(node.name(), reason), enable, token);

@@ -27,7 +27,16 @@ final class Binding<T> implements Decoder<T>, Visibility {
     /** The components that the last accepted value set. */
     private Set<String> bound = Set.of();
 
-    Binding(Settings settings, T defaults) {
+    private final @Nullable BindingReports reports;
+
+    /** The index of the last response, and why it was rejected, without any value. Empty if it was accepted. */
+    private long index;
+
+    private String rejection = "";
+
+    /** @param reports receives the outcome of each response; null for a binding that does not report */
+    Binding(Settings settings, T defaults, @Nullable BindingReports reports) {
+        this.reports = reports;
         this.settings = settings;
         this.adapter = JsonAdapters.forValue(defaults);
         this.defaults = defaults;
@@ -35,6 +44,40 @@ final class Binding<T> implements Decoder<T>, Visibility {
 
     @Override
     public T decode(AgentResponse response, Consumer<PraetorException> warnings) {
+        rejection = settings.key() + ": invalid value; see the application's log";
+        try {
+            T value = read(response, warnings);
+            rejection = "";
+            return value;
+        } finally {
+            index = response.index();
+            if (reports != null && index != 0) {
+                reports.update(this);
+            }
+        }
+    }
+
+    long index() {
+        return index;
+    }
+
+    String rejection() {
+        return rejection;
+    }
+
+    @Override
+    public boolean needsIndex() {
+        return reports != null;
+    }
+
+    @Override
+    public void onClose() {
+        if (reports != null) {
+            reports.remove(this);
+        }
+    }
+
+    private T read(AgentResponse response, Consumer<PraetorException> warnings) {
         FieldUsage usage = new FieldUsage();
         T value = defaults;
         try {
@@ -51,6 +94,9 @@ final class Binding<T> implements Decoder<T>, Visibility {
                 adapter.inspect(tree, "", usage);
             }
         } catch (JsonException invalid) {
+            if (!invalid.summary().isEmpty()) {
+                rejection = settings.key() + ": " + invalid.summary();
+            }
             throw rejected(invalid.getMessage());
         }
         if (!usage.unknown().isEmpty()) {
@@ -59,6 +105,7 @@ final class Binding<T> implements Decoder<T>, Visibility {
             unset.removeAll(usage.bound());
             // Probably a misspelled key has replaced a correct one.
             if (!unset.isEmpty()) {
+                rejection = settings.key() + ": " + unset + " would revert to the default, and there are unknown keys";
                 throw rejected(unknown + ", and " + unset + " would revert to the default");
             }
             warnings.accept(

@@ -2,6 +2,7 @@ package dev.praetor.client.configuration;
 
 import dev.praetor.client.Configuration;
 import dev.praetor.client.Watch;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,13 @@ public final class ValueCache {
 
     /** In access order. Guarded by {@code this}. */
     private final Map<Object, Watch<?>> watches = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final Map<Object, BindingReports> reports = new HashMap<>();
+
+    /** Returns what combines the reports of one instance and prefix, which all views of a configuration must share. */
+    synchronized BindingReports reports(Object key, Supplier<BindingReports> create) {
+        return reports.computeIfAbsent(key, absent -> create.get());
+    }
 
     /** Returns the watch for a key, starting it if necessary. Closes the least recently used watch when full. */
     @SuppressWarnings("unchecked") // The key contains the default value, which determines the type.

@@ -200,9 +200,8 @@ public record Cluster(
     }
 
     /** Watches the result of a read without the last known data, so that every value comes from an agent. */
-    public <T> LiveWatch<T> watchUncached(Request read, Visibility visibility, Function<AgentResponse, T> value) {
-        WatchQuery query = WatchQuery.forRead(inDatacenter(read)).uncached();
-        return start(query, listeners, visibility, (response, warnings) -> value.apply(response), null);
+    public <T> LiveWatch<T> watchUncached(Request read, Visibility visibility, Decoder<T> decoder) {
+        return start(WatchQuery.forRead(inDatacenter(read)).uncached(), listeners, visibility, decoder, null);
     }
 
     private <T> LiveWatch<T> start(

@@ -35,6 +35,15 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return headers.getOrDefault(name, "");
     }
 
+    /** Returns the index of a query's result, or 0 if it has none, as the last known data does. */
+    public long index() {
+        try {
+            return Long.parseUnsignedLong(header("x-consul-index"));
+        } catch (NumberFormatException none) {
+            return 0;
+        }
+    }
+
     /** Returns the body as a string, without trailing whitespace. */
     public String text() {
         return new String(body, StandardCharsets.UTF_8).stripTrailing();
@@ -119,7 +128,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
     }
 
     /** Returns whether the request was denied only because no server could resolve its token. */
-    boolean isAclOutage() {
+    public boolean isAclOutage() {
         return status >= 400 && error() == AgentError.ACL_UNAVAILABLE || headers.containsKey(NO_LEADER);
     }
 

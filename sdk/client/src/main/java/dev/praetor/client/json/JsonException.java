@@ -5,14 +5,27 @@ public final class JsonException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
+    private final String summary;
+
     public JsonException(String message) {
-        super(message);
+        this("", message);
+    }
+
+    /** The message is the summary followed by the details, which may quote a value. */
+    JsonException(String summary, String details) {
+        super(summary + details);
+        this.summary = summary;
+    }
+
+    /** Returns the part of the message that contains no value; may be empty. */
+    public String summary() {
+        return summary;
     }
 
     /** Returns the exception for a type mismatch. */
     static JsonException mismatch(String path, String expected, Object found) {
         return new JsonException(
-                (path.isEmpty() ? "" : path + ": ") + "expected " + expected + ", got " + excerpt(found));
+                (path.isEmpty() ? "" : path + ": ") + "expected " + expected, ", got " + excerpt(found));
     }
 
     private static String excerpt(Object found) {

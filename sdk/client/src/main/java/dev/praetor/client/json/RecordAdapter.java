@@ -132,8 +132,9 @@ final class RecordAdapter<R extends Record> implements JsonAdapter<R> {
         try {
             return call(() -> constructor.newInstance(values));
         } catch (RuntimeException rejection) {
-            throw new JsonException((path.isEmpty() ? "" : path + ": ") + type.getSimpleName() + " rejected the value: "
-                    + rejection.getMessage());
+            throw new JsonException(
+                    (path.isEmpty() ? "" : path + ": ") + type.getSimpleName() + " rejected the value",
+                    ": " + rejection.getMessage());
         }
     }
 

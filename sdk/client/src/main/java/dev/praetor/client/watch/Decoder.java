@@ -14,6 +14,14 @@ public interface Decoder<T> {
      */
     T decode(AgentResponse response, Consumer<PraetorException> warnings);
 
+    /** Returns whether each response must have its exact index, and must arrive even if only that has changed. */
+    default boolean needsIndex() {
+        return false;
+    }
+
+    /** Called once the watch has unsubscribed. */
+    default void onClose() {}
+
     /** Returns whether this client's write to a key or prefix must arrive here before the write returns. */
     default boolean awaitsWrite(String key) {
         return false;

@@ -81,6 +81,16 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     }
 
     @Override
+    public boolean needsIndex() {
+        return decoder.needsIndex();
+    }
+
+    @Override
+    public void onRemoved() {
+        decoder.onClose();
+    }
+
+    @Override
     public void onResponse(AgentResponse response) {
         decodingProblem = null;
         try {

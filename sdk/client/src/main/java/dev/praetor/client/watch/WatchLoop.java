@@ -116,7 +116,9 @@ public final class WatchLoop {
             if (outdated) {
                 refresh();
             }
-        } else if (latest != null && required(listener, latest).isEmpty()) {
+        } else if (latest != null
+                && required(listener, latest).isEmpty()
+                && !(listener.needsIndex() && stream != null)) {
             listener.onResponse(latest);
         } else if (latest != null) {
             pendingListeners.add(listener);
@@ -178,6 +180,7 @@ public final class WatchLoop {
     boolean remove(WatchLoopListener listener) {
         listeners.remove(listener);
         pendingListeners.remove(listener);
+        listener.onRemoved();
         if (listeners.isEmpty()) {
             refreshed.complete(false);
         }
@@ -201,7 +204,11 @@ public final class WatchLoop {
     public void poll() {
         if (cursor.isEmpty()) {
             send(query.nonBlocking(), agents.timeout());
-        } else if (streamable && latest != null && pendingListeners.isEmpty()) {
+        } else if (streamable
+                && latest != null
+                && pendingListeners.isEmpty()
+                && listeners.stream().noneMatch(WatchLoopListener::needsIndex)) {
+            // A stream carries only the changes of rows, so it cannot serve a listener that needs the index.
             awaitStream(latest);
         } else {
             send(query.blocking(cursor, pendingListeners.isEmpty() ? WatchQuery.WAIT : DENIED_WAIT), BLOCKING_TIMEOUT);
@@ -288,6 +295,8 @@ public final class WatchLoop {
     private void verify(AgentResponse response, Set<Permission> checked, Set<Permission> missing) {
         if (!response.hasSameContent(latest)) {
             pendingListeners.addAll(listeners);
+        } else if (latest != null && latest.index() != response.index()) {
+            listeners.stream().filter(WatchLoopListener::needsIndex).forEach(pendingListeners::add);
         }
         Set<Permission> required = new HashSet<>();
         pendingListeners.forEach(listener -> required.addAll(required(listener, response)));

@@ -24,6 +24,14 @@ public interface WatchLoopListener {
     /** Called when the query succeeds again after a warning, even if its result has not changed. */
     default void onRecovery() {}
 
+    /** See {@link Decoder#needsIndex}. */
+    default boolean needsIndex() {
+        return false;
+    }
+
+    /** Called once this listener has unsubscribed. */
+    default void onRemoved() {}
+
     /** Returns whether this client's write to a key or prefix must arrive here before the write returns. */
     default boolean awaitsWrite(String key) {
         return false;

@@ -73,11 +73,6 @@ public record WatchQuery(String target, CursorType cursorType, boolean isCacheab
         if (cursorType == CursorType.HASH) {
             return response.header("x-consul-contenthash");
         }
-        try {
-            long index = Long.parseUnsignedLong(response.header("x-consul-index"));
-            return index == 0 ? "1" : Long.toUnsignedString(index);
-        } catch (NumberFormatException none) {
-            return "1";
-        }
+        return response.index() == 0 ? "1" : Long.toUnsignedString(response.index());
     }
 }

@@ -85,6 +85,7 @@ public final class AgentRoutes {
                 .requiredQuery("enable=BOOL")
                 .query("reason=TEXT")
                 .handler(write(api, new NodeMaintenance(api)));
+        new ConfigReportEndpoints(api).register(routes);
     }
 
     /** Returns a handler whose changes history attributes to the caller. */

@@ -1,0 +1,78 @@
+package dev.praetor.cli.command.kv;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.cli.client.AclFiltering;
+import dev.praetor.cli.client.AclFiltering.Listing;
+import dev.praetor.cli.client.AgentResponse;
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.ReportFormat;
+import dev.praetor.cli.command.ScopedRequests;
+import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.report.ConfigReport;
+import dev.praetor.model.report.InstanceReport;
+import dev.praetor.model.report.InstanceReportCodec;
+import dev.praetor.model.wire.Codecs;
+import java.util.List;
+
+/** {@code kv status}: lists the instances that follow a prefix, and whether they have applied its keys. */
+public final class KvStatusCommand implements Command {
+
+    private final FlagSet flags = new FlagSet();
+    private final ReportFormat format = ReportFormat.of(flags);
+    private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
+
+    @Override
+    public int run(List<String> arguments, Terminal terminal) {
+        List<String> rest = requests.parse(arguments, terminal);
+        if (rest.size() > 1) {
+            return terminal.fail("Too many arguments (expected 1, got " + rest.size() + ")");
+        }
+        String name = rest.isEmpty() ? "" : rest.getFirst().replaceFirst("^/", "");
+        // The slash keeps "shop" from matching "shop-dev/". The prefixes that cover a key of this name still match.
+        String prefix = name.isEmpty() || name.endsWith("/") ? name : name + "/";
+        ConsulClient client = requests.connect(terminal);
+        try {
+            AgentResponse response =
+                    client.get(requests.read(ConfigReport.PATH, terminal).with("prefix", prefix));
+            if (response.status() == 404) {
+                return terminal.fail("The agent does not support config reports. They need Praetor 0.6.0 or later.");
+            }
+            List<InstanceReport> reports = response.decode(Codecs.list(InstanceReportCodec.INSTANCE));
+            boolean isEmpty = reports == null || reports.isEmpty();
+            if (!format.printJson(response.json(), terminal) && !isEmpty) {
+                terminal.out().println(ReportText.table(reports));
+            }
+            if (!AclFiltering.of(client, response).report(Listing.CONFIG_REPORTS, terminal)
+                    && isEmpty
+                    && !format.isJson()) {
+                terminal.error()
+                        .println(
+                                name.isEmpty()
+                                        ? "No instance has reported."
+                                        : "No instance has reported on " + GoQuote.quote(name) + ".");
+            }
+            return 0;
+        } catch (ClientException e) {
+            return terminal.fail("Error listing config reports: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public String help() {
+        return requests.help("""
+            Usage: praetor kv status [options] [KEY_OR_PREFIX]
+
+              Lists the service instances that follow a key or prefix, and whether each has
+              applied its latest version, rejected it or needs a restart. An instance is
+              pending until it reports on the latest version.
+
+                  $ praetor kv status config/shop
+
+              The token needs service:read, and key:read on the prefixes that the instances
+              follow.\
+            """);
+    }
+}

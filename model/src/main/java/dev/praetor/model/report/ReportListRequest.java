@@ -1,0 +1,23 @@
+package dev.praetor.model.report;
+
+import dev.praetor.model.request.AddressedRead;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.Inline;
+import dev.praetor.model.wire.Key;
+
+/**
+ * Lists reports. An empty field selects all.
+ *
+ * @param prefix selects the reports whose prefix starts with it or is a prefix of it
+ * @param isKey whether {@code prefix} is one key, which the reports on longer prefixes do not cover
+ */
+@GoStruct("ReportListRequest")
+public record ReportListRequest(
+        String datacenter,
+        String prefix,
+        boolean isKey,
+        String node,
+        @Key("ServiceID") String serviceId,
+        @Inline QueryOptions options)
+        implements AddressedRead {}

@@ -1,0 +1,58 @@
+package dev.praetor.client.configuration;
+
+import dev.praetor.client.time.ClientThread;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** Combines the outcomes of an instance's bindings to one prefix into one report. Confined to the client thread. */
+final class BindingReports {
+    private final ClientThread thread;
+    private final ClientReporter reporter;
+
+    private final Set<Binding<?>> bindings = new LinkedHashSet<>();
+
+    private boolean scheduled;
+
+    BindingReports(ClientThread thread, ClientReporter reporter) {
+        this.thread = thread;
+        this.reporter = reporter;
+    }
+
+    /** Notes that a binding has a new outcome. */
+    void update(Binding<?> binding) {
+        bindings.add(binding);
+        schedule();
+    }
+
+    void remove(Binding<?> binding) {
+        if (bindings.remove(binding)) {
+            schedule();
+        }
+    }
+
+    /** Waits until all bindings have seen the response. Otherwise "applied" could precede a rejection. */
+    private void schedule() {
+        if (!scheduled) {
+            scheduled = true;
+            thread.after(Duration.ZERO, this::report);
+        }
+    }
+
+    private void report() {
+        scheduled = false;
+        long oldest = Long.MAX_VALUE;
+        for (Binding<?> binding : bindings) {
+            if (!binding.rejection().isEmpty()) {
+                reporter.rejected(binding.index(), binding.rejection());
+                return;
+            }
+            oldest = Math.min(oldest, binding.index());
+        }
+        if (bindings.isEmpty()) {
+            reporter.withdraw();
+        } else {
+            reporter.applied(oldest);
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package dev.praetor.client.configuration;
+
+import dev.praetor.client.ConfigReporter;
+import dev.praetor.client.EndedException;
+import dev.praetor.client.context.Cluster;
+import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.http.Agents;
+import dev.praetor.client.http.Failures;
+import dev.praetor.client.http.Futures;
+import dev.praetor.client.http.Request;
+import dev.praetor.client.time.ClientThread;
+import dev.praetor.client.watch.Backoff;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the latest report of one instance and prefix. One request runs at a time, so an older report cannot overtake a
+ * newer one. Thread-safe; its state is confined to the client thread.
+ */
+final class ClientReporter implements ConfigReporter {
+    static final String PATH = "/v1/praetor/config-reports";
+
+    private static final System.Logger LOG = System.getLogger("dev.praetor.client");
+
+    /** The cluster drops a report with its instance, and does not tell the application if an agent restores that. */
+    private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
+
+    /** The servers keep no more, and a much longer reason could exceed the limit of a request. */
+    private static final int MAX_REASON_LENGTH = 512;
+
+    private final Cluster cluster;
+    private final Agents agents;
+    private final String node;
+    private final String serviceId;
+    private final String prefix;
+    private final Backoff backoff = new Backoff(REPEAT_INTERVAL, new Random());
+
+    /** Guarded by {@code this}, so that no report follows the withdrawal. */
+    private boolean closed;
+
+    private @Nullable Request latest;
+    private boolean sending;
+    private boolean warned;
+    private int address;
+    private ClientThread.@Nullable Timer timer;
+
+    /** @param node empty for an instance of the client's agent */
+    ClientReporter(Cluster cluster, String node, String serviceId, String prefix) {
+        if (serviceId.isEmpty()) {
+            throw new IllegalArgumentException("The service ID must not be empty.");
+        }
+        this.cluster = cluster;
+        this.agents = cluster.agents();
+        this.node = Objects.requireNonNull(node, "node");
+        this.serviceId = serviceId;
+        this.prefix = prefix;
+        this.address = agents.addresses().latest();
+    }
+
+    @Override
+    public void applied(long index) {
+        report(index, "applied", "");
+    }
+
+    @Override
+    public void rejected(long index, String reason) {
+        report(index, "rejected", reason);
+    }
+
+    @Override
+    public void restartNeeded(long index, String reason) {
+        report(index, "restart-needed", reason);
+    }
+
+    private void report(long index, String status, String reason) {
+        String cut = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
+        replace(Request.json(
+                "PUT",
+                PATH,
+                Map.of(
+                        "Node",
+                        node,
+                        "ServiceID",
+                        serviceId,
+                        "Prefix",
+                        prefix,
+                        "Index",
+                        index,
+                        "Status",
+                        status,
+                        "Reason",
+                        cut)));
+    }
+
+    /** Removes the report until the next one. */
+    void withdraw() {
+        replace(Request.delete(PATH)
+                .with("node", node)
+                .with("service-id", serviceId)
+                .with("prefix", prefix));
+    }
+
+    @Override
+    public synchronized void close() {
+        withdraw();
+        closed = true;
+    }
+
+    private synchronized void replace(Request request) {
+        if (!closed) {
+            agents.thread().execute(() -> {
+                latest = request;
+                backoff.reset();
+                send();
+            });
+        }
+    }
+
+    private void send() {
+        Request request = latest;
+        if (sending || request == null) {
+            return;
+        }
+        if (timer != null) {
+            timer.cancel();
+        }
+        sending = true;
+        Futures.whenDone(
+                agents.exchanges()
+                        .send(agents.addresses().get(address), cluster.inDatacenter(request), agents.timeout()),
+                (response, failure) -> {
+                    if (failure == null || !(Failures.unwrap(failure) instanceof EndedException)) {
+                        completed(request, failure == null ? response : null);
+                    }
+                });
+    }
+
+    /** @param response null if the agent did not respond */
+    @SuppressWarnings("ReferenceEquality") // Each report is a new request.
+    private void completed(Request request, @Nullable AgentResponse response) {
+        sending = false;
+        boolean stored = response != null && response.status() == 200;
+        if (stored) {
+            warned = false;
+            backoff.reset();
+        } else {
+            // Another agent may have the instance.
+            address++;
+            if (response != null) {
+                log(response);
+            }
+        }
+        if (request != latest) {
+            send();
+        } else if (request.method().equals("PUT")) {
+            timer = agents.thread().after(stored ? REPEAT_INTERVAL : backoff.afterFailure(false), this::send);
+        }
+    }
+
+    /** Only an invalid or denied report needs attention. Other errors pass, or mean that the cluster has no reports. */
+    private void log(AgentResponse response) {
+        boolean warn = !warned && (response.status() == 400 || response.status() == 403) && !response.isAclOutage();
+        warned |= warn;
+        LOG.log(
+                warn ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
+                "cannot report whether " + serviceId + " has applied " + prefix + ": " + response.excerpt());
+    }
+}

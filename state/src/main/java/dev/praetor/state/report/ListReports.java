@@ -1,0 +1,135 @@
+package dev.praetor.state.report;
+
+import dev.praetor.base.Bytes;
+import dev.praetor.model.report.ConfigReport;
+import dev.praetor.model.report.InstanceReport;
+import dev.praetor.model.report.StoredReport;
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.state.Indexed;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.interest.Query;
+import dev.praetor.state.kv.KeyReads;
+import dev.praetor.state.system.MarkKind;
+import dev.praetor.state.system.Marks;
+import dev.praetor.state.table.Interest;
+import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.Names;
+import dev.praetor.state.table.Scope;
+import dev.praetor.state.tree.OrderedTree;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Lists reports by service, node, service ID and prefix. The fields are those of {@link
+ * dev.praetor.model.report.ReportListRequest}.
+ */
+public record ListReports(String prefix, boolean isKey, String node, String serviceId)
+        implements Query<List<InstanceReport>> {
+
+    private static final Comparator<InstanceReport> ORDER = Comparator.comparing(InstanceReport::serviceName)
+            .thenComparing(InstanceReport::node)
+            .thenComparing(InstanceReport::serviceId)
+            .thenComparing(InstanceReport::prefix);
+
+    @Override
+    public Indexed<List<InstanceReport>> run(StateSnapshot snapshot) {
+        List<InstanceReport> reports = new ArrayList<>();
+        for (StoredReport row : candidates(snapshot)) {
+            if (matches(row.report())) {
+                reports.add(describe(snapshot, row));
+            }
+        }
+        reports.sort(ORDER);
+        // A row leaves the result only when the table changes, so the index never falls.
+        @Unsigned long index = snapshot.table(ReportStateModule.REPORTS).lastChange();
+        for (String service : services(reports)) {
+            index = Math.max(index, Marks.index(snapshot, Scope.LOCAL, MarkKind.HEALTH, service));
+        }
+        for (Bytes followed : prefixes(reports)) {
+            index = Math.max(index, KeyReads.lastChange(snapshot, followed));
+        }
+        return snapshot.indexed(index, List.copyOf(reports));
+    }
+
+    private List<StoredReport> candidates(StateSnapshot snapshot) {
+        if (!node.isEmpty()) {
+            return serviceId.isEmpty()
+                    ? snapshot.table(ReportStateModule.REPORTS)
+                            .rows()
+                            .prefix(CatalogTables.nodeKey(node))
+                            .toList()
+                    : ReportStateModule.ofInstance(snapshot, node, serviceId);
+        }
+        OrderedTree<StoredReport> byPrefix =
+                snapshot.table(ReportStateModule.REPORTS).rows(ReportStateModule.BY_PREFIX);
+        List<StoredReport> rows = new ArrayList<>();
+        int longest = Math.min(prefix.length() - 1, ConfigReport.MAX_PREFIX_BYTES);
+        for (int end = 0; end <= longest; end = prefix.offsetByCodePoints(end, 1)) {
+            rows.addAll(byPrefix.prefix(
+                            new KeyBuilder().text(prefix.substring(0, end)).build())
+                    .toList());
+        }
+        byte[] exact = new KeyBuilder().text(prefix).build();
+        // Without its terminator, the key also matches longer prefixes.
+        rows.addAll(byPrefix.prefix(isKey ? exact : Arrays.copyOf(exact, exact.length - 1))
+                .toList());
+        return rows;
+    }
+
+    private boolean matches(ConfigReport report) {
+        return (prefix.startsWith(report.prefix()) || (!isKey && report.prefix().startsWith(prefix)))
+                && (serviceId.isEmpty() || Names.same(serviceId, report.serviceId()));
+    }
+
+    private static InstanceReport describe(StateSnapshot snapshot, StoredReport row) {
+        ConfigReport report = row.report();
+        ServiceInstance instance =
+                Objects.requireNonNull(CatalogReads.service(snapshot, report.node(), report.serviceId()));
+        return new InstanceReport(
+                instance.node(),
+                instance.service().id(),
+                instance.service().service(),
+                report.prefix(),
+                report.index(),
+                report.status(),
+                report.reason(),
+                CatalogReads.health(snapshot, instance),
+                KeyReads.isKnownToDiffer(snapshot, Bytes.of(report.prefix()), report.index()),
+                row.modifyIndex());
+    }
+
+    @Override
+    public Interest interest() {
+        return ReportStateModule.REPORTS.interest(Scope.LOCAL);
+    }
+
+    @Override
+    public Interest interestOf(List<InstanceReport> reports) {
+        List<Interest> parts = new ArrayList<>(List.of(interest()));
+        services(reports).forEach(service -> parts.add(new Interest.Service(Scope.LOCAL, service)));
+        prefixes(reports).forEach(followed -> parts.add(new Interest.Prefix(Scope.LOCAL, followed)));
+        return new Interest.AnyOf(parts);
+    }
+
+    private static List<String> services(List<InstanceReport> reports) {
+        return reports.stream()
+                .map(InstanceReport::serviceName)
+                .distinct()
+                .map(Names::lower)
+                .toList();
+    }
+
+    private static List<Bytes> prefixes(List<InstanceReport> reports) {
+        return reports.stream()
+                .map(InstanceReport::prefix)
+                .distinct()
+                .map(Bytes::of)
+                .toList();
+    }
+}

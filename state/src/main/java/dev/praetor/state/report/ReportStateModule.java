@@ -1,0 +1,137 @@
+package dev.praetor.state.report;
+
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.report.ConfigReport;
+import dev.praetor.model.report.ReportWrite;
+import dev.praetor.model.report.ReportWriteCodec;
+import dev.praetor.model.report.StoredReport;
+import dev.praetor.model.report.StoredReportCodec;
+import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.catalog.CatalogTables;
+import dev.praetor.state.catalog.ServiceInstance;
+import dev.praetor.state.command.CommandType;
+import dev.praetor.state.schema.StateModule;
+import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.table.Index;
+import dev.praetor.state.table.KeyBuilder;
+import dev.praetor.state.table.RowCodec;
+import dev.praetor.state.table.StateReader;
+import dev.praetor.state.table.Table;
+import dev.praetor.state.table.Transaction;
+import dev.praetor.state.tree.Cursor;
+import dev.praetor.state.tree.OrderedTree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The table and command for config reports. */
+public final class ReportStateModule {
+
+    /** By node, service ID and prefix. */
+    public static final Table<StoredReport> REPORTS = new Table<>(
+            46,
+            "config-reports",
+            Feature.CONFIG_REPORTS,
+            RowCodec.of(StoredReportCodec.INSTANCE),
+            row -> key(row.report()),
+            StoredReport::modifyIndex);
+
+    static final Index<StoredReport> BY_PREFIX = REPORTS.index(row -> new KeyBuilder()
+            .text(row.report().prefix())
+            .name(row.report().node())
+            .name(row.report().serviceId())
+            .build());
+
+    /** Only the rejections, so that metrics need not read the other reports. */
+    private static final Index<StoredReport> REJECTIONS =
+            REPORTS.index(row -> row.report().status().equals(ConfigReport.REJECTED) ? key(row.report()) : null);
+
+    /** Stores or withdraws a report, and returns one of the outcomes in {@link ReportWrite}. */
+    public static final CommandType REPORT_CONFIG = CommandType.of(
+            "REPORT_CONFIG",
+            106,
+            Feature.CONFIG_REPORTS,
+            ReportWriteCodec.INSTANCE,
+            ReportStateModule::apply,
+            "fsm.config_report");
+
+    public static final StateModule MODULE =
+            new StateModule(List.of(TableDescriptor.internal(REPORTS)), List.of(REPORT_CONFIG));
+
+    private ReportStateModule() {}
+
+    /** Returns the stored report of the same instance and prefix. */
+    public static @Nullable ConfigReport find(StateReader state, ConfigReport report) {
+        StoredReport row = state.table(REPORTS).rows().get(key(report));
+        return row == null ? null : row.report();
+    }
+
+    /** Returns the outcome that a write has in a state. */
+    public static String outcome(StateReader state, ReportWrite write) {
+        ConfigReport report = write.report();
+        if (CatalogReads.service(state, report.node(), report.serviceId()) == null) {
+            return ReportWrite.UNKNOWN_INSTANCE;
+        }
+        ConfigReport stored = find(state, report);
+        if (write.withdraw()) {
+            return stored == null ? ReportWrite.UNCHANGED : ReportWrite.WRITTEN;
+        }
+        if (stored != null) {
+            return stored.equals(report) ? ReportWrite.UNCHANGED : ReportWrite.WRITTEN;
+        }
+        return ofInstance(state, report.node(), report.serviceId()).size() < ConfigReport.MAX_PER_INSTANCE
+                ? ReportWrite.WRITTEN
+                : ReportWrite.TOO_MANY;
+    }
+
+    /** Returns each instance that rejects one of its prefixes, once. */
+    public static List<ServiceInstance> rejectingInstances(StateReader state) {
+        List<ServiceInstance> instances = new ArrayList<>();
+        OrderedTree<StoredReport> rejections = state.table(REPORTS).rows(REJECTIONS);
+        Cursor<StoredReport> next = rejections.prefix(new byte[0]);
+        while (next.next()) {
+            ConfigReport report = next.value().report();
+            instances.add(Objects.requireNonNull(CatalogReads.service(state, report.node(), report.serviceId())));
+            next = rejections.from(KeyBuilder.successor(CatalogTables.serviceKey(report.node(), report.serviceId())));
+        }
+        return instances;
+    }
+
+    /** Removes the reports of an instance. */
+    public static void removeForInstance(Transaction transaction, String node, String serviceId) {
+        if (transaction.table(REPORTS).rows().size() > 0) {
+            for (StoredReport row : ofInstance(transaction, node, serviceId)) {
+                transaction.remove(REPORTS, key(row.report()));
+            }
+        }
+    }
+
+    static List<StoredReport> ofInstance(StateReader state, String node, String serviceId) {
+        return state.table(REPORTS)
+                .rows()
+                .prefix(CatalogTables.serviceKey(node, serviceId))
+                .toList();
+    }
+
+    private static byte[] key(ConfigReport report) {
+        return new KeyBuilder()
+                .name(report.node())
+                .name(report.serviceId())
+                .text(report.prefix())
+                .build();
+    }
+
+    private static Object apply(ReportWrite write, Transaction transaction) {
+        String outcome = outcome(transaction, write);
+        if (!outcome.equals(ReportWrite.WRITTEN)) {
+            return outcome;
+        }
+        if (write.withdraw()) {
+            transaction.remove(REPORTS, key(write.report()));
+        } else {
+            transaction.put(REPORTS, new StoredReport(write.report(), transaction.index()));
+        }
+        return outcome;
+    }
+}
