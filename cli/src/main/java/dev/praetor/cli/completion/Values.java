@@ -98,7 +98,8 @@ public final class Values {
             return dataFiles(prefix);
         }
         return switch (command) {
-            case "kv get", "kv put", "kv delete", "kv export", "lock" -> position == 0 ? names.keys(prefix) : List.of();
+            case "kv get", "kv put", "kv delete", "kv export", "kv status", "lock" ->
+                position == 0 ? names.keys(prefix) : List.of();
             case "kv sync" -> {
                 if (position == 0) {
                     yield names.files(prefix);

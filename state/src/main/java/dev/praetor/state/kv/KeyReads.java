@@ -53,6 +53,14 @@ public final class KeyReads {
         return prefix.slice(0, end);
     }
 
+    /**
+     * Returns whether a key under a prefix was written or deleted after an index. Deletions count only until their
+     * tombstones are reaped, whereas {@link #lastChange} assumes that every reaped tombstone was under the prefix.
+     */
+    public static boolean isKnownToDiffer(StateReader state, Bytes prefix, @Unsigned long index) {
+        return Long.compareUnsigned(KeyIndexes.ofRows(state, KeyTables.rowKey(Scope.LOCAL, prefix)), index) > 0;
+    }
+
     /** Returns a key under a prefix that changed after an index, or null. It misses deletions that have been reaped. */
     public static @Nullable ChangedKey changedAfter(StateReader state, Bytes prefix, @Unsigned long index) {
         byte[] row = KeyTables.rowKey(Scope.LOCAL, prefix);
