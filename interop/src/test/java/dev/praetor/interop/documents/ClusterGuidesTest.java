@@ -20,7 +20,13 @@ final class ClusterGuidesTest {
     static List<String> pages() {
         String chosen = System.getProperty("praetor.document");
         return chosen == null
-                ? List.of("docs/mesh.md", "docs/gateways.md", "docs/peering.md", "docs/history.md", "docs/growing.md")
+                ? List.of(
+                        "docs/mesh.md",
+                        "docs/gateways.md",
+                        "docs/peering.md",
+                        "docs/history.md",
+                        "docs/configuration.md",
+                        "docs/growing.md")
                 : List.of(chosen);
     }
 

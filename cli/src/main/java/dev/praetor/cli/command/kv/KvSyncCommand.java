@@ -11,9 +11,11 @@ import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.kv.BatchLimits;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.SyncRequest;
 import dev.praetor.model.wire.Unsigned;
+import java.time.Duration;
 import java.util.List;
 
 /** {@code kv sync}: prints how the keys under a prefix differ from a directory, and applies that with {@code -yes}. */
@@ -40,6 +42,13 @@ public final class KvSyncCommand implements Command {
             flags.bool("validate", true, "Checks the syntax of changed JSON, YAML, properties and HCL files.");
     private final Setting<String> message =
             flags.string("message", "", "Description to store in the history, such as a commit ID.");
+    private final Setting<Duration> wait = flags.duration(
+            "wait",
+            Duration.ZERO,
+            "Waits this long for the healthy instances that follow the changed keys. Fails if one rejects the change,"
+                    + " turns critical or does not report.");
+    private final Setting<Boolean> rollback =
+            flags.bool("rollback", "Undoes the change if -wait fails, unless the prefix has been written to since.");
     private final Setting<Boolean> detailedExitCode =
             flags.bool("detailed-exitcode", "Exits with 2 instead of 0 if there are changes.");
 
@@ -72,6 +81,10 @@ public final class KvSyncCommand implements Command {
                         source, stored, new SyncPlanner.Options(prune.get(), trim.get(), validate.get()))
                 .plan();
         List<KeyChange> changes = plan.changes();
+        if (rollback.get() && changes.stream().mapToLong(KeyChange::undoSize).sum() > BatchLimits.MAX_BYTES) {
+            throw new ClientException("-rollback could not undo this sync, because the old values exceed the limit of "
+                    + BatchLimits.MAX_BYTES + " bytes");
+        }
         output.plan(stored, plan);
         @Unsigned
         long since = cas.isGiven() && Long.compareUnsigned(cas.get(), stored.index()) < 0 ? cas.get() : stored.index();
@@ -85,11 +98,49 @@ public final class KvSyncCommand implements Command {
             output.notApplied(changes.size(), since);
             return code;
         }
-        output.applied(changes.size(), writer.apply(since, message.get(), terminal));
-        return code;
+        if (!wait.isGiven()) {
+            output.applied(changes.size(), writer.apply(since, message.get(), terminal));
+            return code;
+        }
+        ReportWatcher watcher = new ReportWatcher(client, requests, prefix);
+        Rollout rollout = watcher.begin(changes, terminal);
+        @Unsigned long written = writer.apply(since, message.get(), terminal);
+        output.applied(changes.size(), written);
+        try {
+            watcher.await(rollout, written, wait.get());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClientException("the wait was interrupted, and the change stays in place");
+        }
+        output.instances(rollout.verdicts());
+        if (!rollout.hasFailed()) {
+            return code;
+        }
+        output.rolledBack(undo(writer, prefix, written));
+        return 1;
+    }
+
+    /** Returns the index of the rollback, or throws if the change stays in place. */
+    private @Unsigned long undo(SyncWriter writer, String prefix, @Unsigned long written) throws ClientException {
+        if (!rollback.get()) {
+            throw new ClientException("not every instance applied the change, which stays in place. To undo it, run:"
+                    + " praetor rollback " + (prefix.isEmpty() ? "-all" : "-prefix=" + GoQuote.quote(prefix)) + " -to="
+                    + (written - 1) + " -cas=" + written + " -yes");
+        }
+        try {
+            return writer.undo(written);
+        } catch (ClientException e) {
+            throw new ClientException("the rollback failed: " + e.getMessage());
+        }
     }
 
     private void checkFlags() throws ClientException {
+        if (wait.isGiven() && !wait.get().isPositive()) {
+            throw new ClientException("-wait must be positive, such as -wait=1m");
+        }
+        if (rollback.get() && !wait.isGiven()) {
+            throw new ClientException("-rollback requires -wait, such as -wait=1m");
+        }
         int length = Bytes.of(message.get()).length();
         if (length > SyncRequest.MAX_MESSAGE_BYTES) {
             throw new ClientException(

@@ -12,8 +12,8 @@ final class ReportText {
     private ReportText() {}
 
     /** Returns a line such as {@code shop-1 on app-01  rejected  pool size must be at least 1}. */
-    static String line(InstanceReport report) {
-        return printable(report.serviceId() + " on " + report.node() + "  " + report.status() + "  " + report.reason())
+    static String line(String node, String serviceId, String status, String reason) {
+        return printable(serviceId + " on " + node + "  " + status + "  " + reason)
                 .stripTrailing();
     }
 

@@ -58,6 +58,23 @@ final class SyncOutput {
         println("Applied " + KeyFiles.count(changes, "change") + " at index " + index + ".");
     }
 
+    void instances(List<Rollout.Verdict> verdicts) {
+        List<Object> instances = new ArrayList<>();
+        for (Rollout.Verdict verdict : verdicts) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("Node", verdict.node());
+            fields.put("ServiceID", verdict.serviceId());
+            fields.put("Status", verdict.status());
+            fields.put("Reason", verdict.reason());
+            instances.add(fields);
+            println(ReportText.line(verdict.node(), verdict.serviceId(), verdict.status(), verdict.reason()));
+        }
+        json.put("Instances", instances);
+        if (verdicts.isEmpty()) {
+            println("No healthy instance follows the changed keys, so there is nothing to wait for.");
+        }
+    }
+
     void rolledBack(@Unsigned long index) {
         json.put("RolledBackIndex", index);
         println("Rolled back at index " + index + ".");

@@ -1,0 +1,104 @@
+package dev.praetor.interop.sync;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.praetor.interop.agent.DefaultDenyAgents;
+import dev.praetor.interop.agent.RealConsul;
+import dev.praetor.interop.agent.TestAgent;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kv sync} against a cluster without the sync endpoint. */
+@Tag("slow")
+final class KvSyncFallbackTest {
+
+    @TempDir
+    private Path directory;
+
+    @Tag("consul")
+    @Test
+    void usesATransactionWithConsul() throws IOException {
+        try (TestAgent consul = DefaultDenyAgents.server(RealConsul.require(), directory)) {
+            assertSyncsInOneTransaction(SyncFixture.of(consul, directory));
+        }
+    }
+
+    @Test
+    void usesATransactionBehindAProxyThatHasOnlyConsulsRoutes() throws IOException {
+        HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        try (TestAgent agent = DefaultDenyAgents.server(directory)) {
+            AtomicReference<Runnable> beforeTransaction = new AtomicReference<>(() -> {});
+            proxy.createContext("/", exchange -> forward(exchange, agent, beforeTransaction.get()));
+            proxy.start();
+            SyncFixture direct = SyncFixture.of(agent, directory);
+            SyncFixture shop = new SyncFixture(
+                    agent,
+                    "127.0.0.1:" + proxy.getAddress().getPort(),
+                    direct.token(),
+                    direct.directory(),
+                    direct.prefix());
+            assertSyncsInOneTransaction(shop);
+
+            shop.file("changed", "3");
+            beforeTransaction.set(() -> shop.put("same", "raced"));
+            assertThat(shop.sync("-yes", "-exclude=many").output()).contains("nothing was written", "P/same");
+            assertThat(shop.value("changed")).isEqualTo("2");
+        } finally {
+            proxy.stop(0);
+        }
+    }
+
+    private static void forward(HttpExchange exchange, TestAgent agent, Runnable beforeTransaction) throws IOException {
+        try (exchange) {
+            String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+            String path = exchange.getRequestURI().getPath();
+            if (path.startsWith("/v1/praetor/")) {
+                exchange.sendResponseHeaders(404, -1);
+                return;
+            }
+            if (path.equals("/v1/txn")) {
+                beforeTransaction.run();
+            }
+            String target = exchange.getRequestURI() + (exchange.getRequestURI().getQuery() == null ? "?" : "&")
+                    + "token=" + DefaultDenyAgents.ROOT;
+            HttpResponse<String> response =
+                    exchange.getRequestMethod().equals("GET") ? agent.get(target) : agent.put(target, body);
+            response.headers()
+                    .firstValue("X-Consul-Index")
+                    .ifPresent(index -> exchange.getResponseHeaders().set("X-Consul-Index", index));
+            exchange.sendResponseHeaders(response.statusCode(), 0);
+            exchange.getResponseBody().write(response.body().getBytes(UTF_8));
+        }
+    }
+
+    private static void assertSyncsInOneTransaction(SyncFixture shop) throws IOException {
+        shop.put("changed?flags=7", "1");
+        shop.put("old", "1");
+        shop.put("same", "1");
+        shop.file("changed", "2");
+        shop.file("new", "");
+        shop.file("same", "1");
+        assertThat(shop.failedSync("-wait=1m")).contains("-wait needs instance reports");
+
+        assertThat(shop.sync("-prune", "-yes", "-message=m").assertSuccess())
+                .contains("Applied 3 changes at index " + shop.index(), "-message is not stored");
+        assertThat(shop.names()).containsExactly("changed", "new", "same");
+        assertThat(shop.value("changed")).isEqualTo("2");
+        assertThat(shop.listing()).containsPattern("\"Flags\": ?7");
+
+        for (int number = 0; number < 129; number++) {
+            shop.file("many/" + number, "1");
+        }
+        assertThat(shop.failedSync()).contains("one transaction of 128 keys, but it has 129");
+    }
+}

@@ -1,0 +1,184 @@
+package dev.praetor.interop.sync;
+
+import static dev.praetor.interop.agent.DefaultDenyAgents.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.interop.agent.DefaultDenyAgents;
+import dev.praetor.interop.agent.ExternalProgram.Result;
+import dev.praetor.interop.agent.TestAgent;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code kv sync -wait} with a narrow token. The test plays the instances, through the HTTP API. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class KvSyncWaitTest {
+
+    private TestAgent agent;
+    private SyncFixture shop;
+
+    @BeforeAll
+    void start(@TempDir Path directory) {
+        agent = DefaultDenyAgents.server(directory);
+    }
+
+    @AfterAll
+    void stop() {
+        agent.close();
+    }
+
+    @BeforeEach
+    void prepare(@TempDir Path directory) throws IOException {
+        shop = SyncFixture.of(agent, directory)
+                .withRules("key_prefix 'PREFIX' { policy = 'write' } service 'shop' { policy = 'read' }");
+        shop.put("pool?flags=7", "20");
+        shop.put("old?flags=9", "1");
+        shop.file("pool", "-1");
+        shop.file("new", "1");
+    }
+
+    private String node() {
+        return shop.prefix().replace("/", "");
+    }
+
+    private void register(String id, String health) {
+        shop.request("/v1/catalog/register", """
+            {"Node": "%s", "Address": "127.0.0.1", "Service": {"Service": "shop", "ID": "%s"},
+             "Check": {"CheckID": "%2$s", "Name": "up", "ServiceID": "%2$s", "Status": "%s"}}
+            """.formatted(node(), id, health));
+    }
+
+    private void report(String id, String below, String status, String reason) {
+        shop.request("/v1/praetor/config-reports", """
+            {"Node": "%s", "ServiceID": "%s", "Prefix": "%s", "Index": %s, "Status": "%s", "Reason": "%s"}
+            """.formatted(
+                        node(), id, shop.prefix() + below, shop.index(), status, reason));
+    }
+
+    private void follow(String... ids) {
+        for (String id : ids) {
+            register(id, "passing");
+            report(id, "", "applied", "");
+        }
+    }
+
+    /** Runs a sync, and an action once it has written. The output has {@code N} for the node and {@code #} for indexes. */
+    private Result sync(Runnable meanwhile, String... flags) {
+        CompletableFuture<Result> running = CompletableFuture.supplyAsync(() -> shop.sync(flags));
+        await().until(() -> running.isDone() || shop.value("pool").equals("-1"));
+        meanwhile.run();
+        Result result = running.join();
+        return new Result(
+                result.command(),
+                result.status(),
+                result.output().replace(node(), "N").replaceAll("index \\d+", "index #"));
+    }
+
+    @Test
+    void undoesARejectedChange() {
+        follow("shop-1", "shop-2");
+        Result result = sync(
+                () -> report("shop-1", "", "rejected", "pool must be at least 1"),
+                "-prune",
+                "-yes",
+                "-wait=1m",
+                "-rollback");
+        assertThat(result.output()).isEqualTo("""
+            + P/new
+            - P/old
+            ~ P/pool
+                - 20
+                + -1
+            Applied 3 changes at index #.
+            shop-1 on N  rejected  pool must be at least 1
+            Rolled back at index #.
+            """);
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(shop.names()).containsExactly("old", "pool");
+        assertThat(shop.value("pool")).isEqualTo("20");
+        assertThat(shop.listing()).containsPattern("(?s)\"Flags\": ?9.*\"Flags\": ?7");
+    }
+
+    @Test
+    void waitsOnlyForHealthyInstancesThatFollowAChangedKey() {
+        follow("shop-1", "shop-2", "down");
+        report("shop-2", "", "rejected", "an earlier version");
+        register("down", "critical");
+        register("elsewhere", "passing");
+        report("elsewhere", "other/", "applied", "");
+        Result result = sync(
+                () -> {
+                    report("shop-1", "", "applied", "");
+                    report("shop-2", "", "restart-needed", "pool is read at startup");
+                },
+                "-yes",
+                "-wait=1m",
+                "-rollback");
+        assertThat(result.assertSuccess())
+                .endsWith("shop-1 on N  applied\nshop-2 on N  restart-needed  pool is read at startup\n");
+        assertThat(shop.value("pool")).isEqualTo("-1");
+    }
+
+    @Test
+    void failsIfAnInstanceTurnsCriticalAndPrintsACommandThatUndoesTheChange() {
+        follow("shop-1");
+        String prefix = shop.prefix();
+        Result result = sync(() -> register("shop-1", "critical"), "-yes", "-wait=1m");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output()).contains("shop-1 on N  critical");
+        assertThat(shop.value("pool")).isEqualTo("-1");
+
+        String command = result.output()
+                .substring(result.output().indexOf("rollback -prefix"))
+                .strip();
+        shop.run(command.replace("\"P/\"", prefix).split(" ")).assertSuccess();
+        assertThat(shop.value("pool")).isEqualTo("20");
+    }
+
+    @Test
+    void undoesAChangeThatAnInstanceIgnores() {
+        follow("shop-1");
+        Result result = shop.sync("-yes", "-wait=100ms", "-rollback", "-format=json");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output()).contains("\"Status\": \"silent\"", "no report within 100ms", "RolledBackIndex");
+        assertThat(shop.value("pool")).isEqualTo("20");
+    }
+
+    @Test
+    void keepsALaterWrite() {
+        follow("shop-1");
+        Result result = sync(
+                () -> {
+                    shop.put("hotfix", "1");
+                    report("shop-1", "", "rejected", "no");
+                },
+                "-yes",
+                "-wait=1m",
+                "-rollback");
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output()).contains("the rollback failed", "\"P/hotfix\" changed at index");
+        assertThat(shop.value("pool")).isEqualTo("-1");
+    }
+
+    @Test
+    void saysIfThereIsNothingToWaitFor() {
+        assertThat(shop.sync("-yes", "-wait=1m").assertSuccess()).contains("No healthy instance follows");
+    }
+
+    @Test
+    void writesNothingIfItCouldNotWait() {
+        follow("shop-1");
+        assertThat(shop.withRules("key_prefix 'PREFIX' { policy = 'write' }").failedSync("-wait=1m"))
+                .contains("ACLs hide the instances", "service:read");
+        assertThat(shop.withToken(ROOT).failedSync("-rollback")).contains("-rollback requires -wait");
+    }
+}

@@ -1,0 +1,5 @@
+/** End-to-end tests of the {@code kv sync} command. */
+@NullMarked
+package dev.praetor.interop.sync;
+
+import org.jspecify.annotations.NullMarked;
