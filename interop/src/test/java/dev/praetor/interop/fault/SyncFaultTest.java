@@ -52,7 +52,7 @@ final class SyncFaultTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int FILES = 5_000;
     private static final int RENAMED = 500;
-    private static final int VERSIONS = 3;
+    private static final int VERSIONS = 6;
 
     @TempDir
     private Path directory;
@@ -76,7 +76,9 @@ final class SyncFaultTest {
             watchers.forEach(threads::execute);
             awaitVersion(watchers, 0);
 
-            for (int version = 1; version < VERSIONS; version++) {
+            boolean hit = false;
+            for (int version = 1; !hit; version++) {
+                assertThat(version).as("syncs that ended before the kill").isLessThan(VERSIONS);
                 Path files = write(version);
                 ServerProcess leader = await("a leader")
                         .atMost(LIMIT)
@@ -89,6 +91,8 @@ final class SyncFaultTest {
                         .atMost(LIMIT)
                         .pollInterval(Duration.ofMillis(2))
                         .until(() -> running.isDone() || lastLogIndex(cluster, leader) > logged);
+                leader.sendKill();
+                hit = !running.isDone();
                 leader.kill();
 
                 assertThat(running.join().assertSuccess()).contains("Applied " + (FILES + RENAMED) + " changes");
@@ -101,7 +105,7 @@ final class SyncFaultTest {
             threads.shutdownNow();
             watchers.forEach(watcher -> watcher.connection.close());
         }
-        assertThat(watchers).allSatisfy(watcher -> assertThat(watcher.seen).containsExactlyInAnyOrder(0, 1, 2));
+        assertThat(watchers).allSatisfy(watcher -> assertThat(watcher.seen).contains(0, 1).doesNotContain(Watcher.MIXED));
     }
 
     private static long lastLogIndex(Cluster cluster, ServerProcess server) throws IOException {

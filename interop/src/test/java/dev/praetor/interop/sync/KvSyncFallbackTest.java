@@ -51,7 +51,7 @@ final class KvSyncFallbackTest {
 
             shop.file("changed", "3");
             beforeTransaction.set(() -> shop.put("same", "raced"));
-            assertThat(shop.sync("-yes", "-exclude=many").output()).contains("nothing was written", "P/same");
+            assertThat(shop.sync("-yes", "-exclude=many", "-exclude=large").output()).contains("nothing was written", "P/same");
             assertThat(shop.value("changed")).isEqualTo("2");
         } finally {
             proxy.stop(0);
@@ -60,12 +60,12 @@ final class KvSyncFallbackTest {
 
     private static void forward(HttpExchange exchange, TestAgent agent, Runnable beforeTransaction) throws IOException {
         try (exchange) {
-            String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             String path = exchange.getRequestURI().getPath();
             if (path.startsWith("/v1/praetor/")) {
                 exchange.sendResponseHeaders(404, -1);
                 return;
             }
+            String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             if (path.equals("/v1/txn")) {
                 beforeTransaction.run();
             }
@@ -100,5 +100,9 @@ final class KvSyncFallbackTest {
             shop.file("many/" + number, "1");
         }
         assertThat(shop.failedSync()).contains("one transaction of 128 keys, but it has 129");
+        for (int number = 0; number < 15; number++) {
+            shop.file("large/" + number, new byte[500 << 10]);
+        }
+        assertThat(shop.failedSync()).contains("must fit into one transaction");
     }
 }

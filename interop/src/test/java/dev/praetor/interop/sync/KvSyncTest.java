@@ -326,7 +326,7 @@ final class KvSyncTest {
     @Test
     void exportNamesTheKeysThatCannotBeFiles() {
         List<String> unfit =
-                List.of("../escaped", "/absolute", ".git/config", "a//b", "nul\0", "x".repeat(256), "folder/");
+                List.of("../escaped", "/absolute", ".git/config", "a//b", "nul\0", "x".repeat(256), "deep/".repeat(900) + "x", "folder/");
         Map<String, byte[]> values = new TreeMap<>(Map.of("db", new byte[1], "db/host", new byte[1]));
         unfit.forEach(name -> values.put(name, new byte[1]));
         store(values);

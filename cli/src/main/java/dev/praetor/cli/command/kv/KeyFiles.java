@@ -15,6 +15,9 @@ final class KeyFiles {
     /** The limit of common file systems. */
     private static final int MAX_FILE_NAME_BYTES = 255;
 
+    /** Leaves room for the directory within the 4,096 bytes of a path on Linux. */
+    private static final int MAX_NAME_BYTES = 2_048;
+
     /** Stands for invalid UTF-8, both in an agent's JSON and in the JDK's file names. */
     private static final char REPLACEMENT = '\ufffd';
 
@@ -41,6 +44,9 @@ final class KeyFiles {
     static @Nullable String whyNoFile(String name) {
         if (name.isEmpty()) {
             return null;
+        }
+        if (Bytes.of(name).length() > MAX_NAME_BYTES) {
+            return "it is longer than " + MAX_NAME_BYTES + " bytes";
         }
         for (String segment :
                 name.substring(0, name.length() - (isFolder(name) ? 1 : 0)).split("/", -1)) {

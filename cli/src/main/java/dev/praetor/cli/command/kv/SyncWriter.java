@@ -4,6 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.OptionalRequest;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.terminal.Terminal;
@@ -15,11 +16,15 @@ import dev.praetor.model.kv.SyncRequest;
 import dev.praetor.model.kv.SyncResponseCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.model.wire.Unsigned;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Applies or undoes the plan of a sync, each in one write. */
 record SyncWriter(ConsulClient client, ScopedRequests requests, StoredKeys stored, List<KeyChange> changes) {
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     /**
      * Applies the changes unless a key under the prefix changed after an index.
@@ -79,7 +84,10 @@ record SyncWriter(ConsulClient client, ScopedRequests requests, StoredKeys store
         try {
             return client.put(target, JsonWriter.encode(body, SyncChangesCodec.INSTANCE));
         } catch (ClientException noResponse) {
-            throw unknownOutcome(noResponse);
+            // Consul may close the connection instead of reading a large body for a route that it lacks.
+            return OptionalRequest.send(PROBE_TIMEOUT, () -> Optional.of(client.get(new Target(SyncRequest.PATH))))
+                    .filter(probe -> probe.status() == 404)
+                    .orElseThrow(() -> unknownOutcome(noResponse));
         }
     }
 
