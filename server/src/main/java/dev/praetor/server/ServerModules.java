@@ -1,5 +1,6 @@
 package dev.praetor.server;
 
+import dev.praetor.server.admission.PrefixLedger;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cleanup.CleanupModule;
 import dev.praetor.server.clock.ClockModule;
@@ -51,6 +52,7 @@ final class ServerModules {
     final CleanupModule cleanup = new CleanupModule();
     final BackupModule backups = new BackupModule();
     final AgentlessModule agentless = new AgentlessModule();
+    final PrefixLedger prefixes = new PrefixLedger();
     final SessionModule sessions;
     final HeartbeatModule heartbeats;
     final HistoryModule history;
@@ -111,6 +113,7 @@ final class ServerModules {
                         clusterSettings,
                         replicas::report,
                         history.journalService(),
+                        prefixes,
                         extensions.relay() != null),
                 replicas,
                 new SidecarModule(),

@@ -12,6 +12,7 @@ import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.kv.KeyRule;
 import dev.praetor.model.replicas.ReplicaReport;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.auth.Permissions;
@@ -57,6 +58,7 @@ import dev.praetor.server.wan.DatacenterRoutes;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.machine.StateMachine;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -102,7 +104,8 @@ public final class ServerNode implements AutoCloseable {
         StateMachine machine = new StateMachine(FIRST_INDEX_OFFSET, failure -> Tasks.failed("fsm_apply", failure));
         machine.observeCheckpoints(builtIn.replicas.checkpoints());
         Consensus raft = startRaft(factory, machine, listeners);
-        writes = WriteChain.over(raft, machine.schema(), history().journal(), settings, tools, extensions);
+        writes = WriteChain.over(
+                raft, machine.schema(), history().journal(), builtIn.prefixes, settings, tools, extensions);
         // Raft publishes to the watches and they read from Raft, so one of the two has to be linked afterward.
         watches.attach(writes.consensus());
 
@@ -127,6 +130,7 @@ public final class ServerNode implements AutoCloseable {
         // Count the state against the heap, so that pools and caches leave room for it.
         HeapPool heap = HeapPool.of(HeapShare.STATE);
         listeners.add("heap", (state, _) -> heap.set(state.heapBytes()), state -> heap.set(state.heapBytes()));
+        listeners.add("key_rules", builtIn.prefixes::committed, builtIn.prefixes::replaced);
         listeners.add("watches", watches);
         listeners.add("raft_metrics", tools.logObserver());
         return listeners;
@@ -324,6 +328,11 @@ public final class ServerNode implements AutoCloseable {
     /** Returns the last comparison of the servers' states, for metrics. */
     public ReplicaReport replicaReport() {
         return builtIn.replicas.report();
+    }
+
+    /** Replaces the rules for key prefixes. Scans the keys under each prefix that gets a limit. */
+    public void configureKeyRules(List<KeyRule> rules) {
+        builtIn.prefixes.configure(rules, consensus()::snapshot);
     }
 
     /** Returns the size and quota of the state, for metrics. */

@@ -3,6 +3,8 @@ package dev.praetor.server;
 import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.server.admission.CheckedConsensus;
+import dev.praetor.server.admission.KeyRuleGate;
+import dev.praetor.server.admission.PrefixLedger;
 import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.feature.FeatureGate;
@@ -33,6 +35,8 @@ record WriteChain(
      * <ol>
      *   <li>{@link CheckedConsensus} delays it while a conflicting write is in flight. It is first, so that a write's
      *       precondition stays protected for as long as any later layer holds the command.
+     *   <li>{@link KeyRuleGate} rejects it if it breaks a rule for a key prefix. It precedes the quota, so that a writer
+     *       that retries in a full prefix claims none of the other writers' space.
      *   <li>{@link StoreQuota} rejects it if the state would grow too large. It follows the wait, so that it measures
      *       the state that the command will meet, and a waiting write claims no space.
      *   <li>{@link FlapDamper} rewrites the reports of flapping checks. It follows the quota, because it proposes the
@@ -51,6 +55,7 @@ record WriteChain(
             Consensus raft,
             Schema schema,
             Journal journal,
+            PrefixLedger prefixes,
             ServerSettings settings,
             ServerTools tools,
             ServerExtensions extensions) {
@@ -70,7 +75,8 @@ record WriteChain(
         Consensus barrier = relay == null ? phase : relay.consensus(phase);
         FlapDamper damper = new FlapDamper(barrier, schema, clock, tools.timers(), tools.watchExecutor());
         StoreQuota quota = new StoreQuota(damper, schema, tools.pools().lan(), settings.nodeName(), clock);
-        CheckedConsensus checked = new CheckedConsensus(damper, quota, tools.watchExecutor());
+        KeyRuleGate rules = new KeyRuleGate(damper, prefixes, quota);
+        CheckedConsensus checked = new CheckedConsensus(damper, rules, tools.watchExecutor());
         return new WriteChain(checked, quota, damper, phase, features);
     }
 }

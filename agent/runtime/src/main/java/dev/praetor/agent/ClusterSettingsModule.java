@@ -6,6 +6,7 @@ import dev.praetor.agent.config.ClusterValues;
 import dev.praetor.agent.config.ComparedSettings;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.HeartbeatConfig;
+import dev.praetor.agent.config.KeyRuleConfig;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.SnapshotAgentConfig;
 import dev.praetor.agent.config.key.AgentlessKeys;
@@ -110,6 +111,7 @@ record ClusterSettingsModule(
         node.heartbeats().configure(HeartbeatConfig.timings(config.settings()));
         node.heartbeats().members().setReconnectTimeout(agent.config.get(GossipKeys.RECONNECT_TIMEOUT));
         node.cleanup().configure(CleanupConfig.of(config.settings()));
+        node.configureKeyRules(KeyRuleConfig.of(config.settings()));
         node.backups().configure(backups, values.getOrDefault(ServerKeys.SNAPSHOT_AGENT.name(), ""));
     }
 

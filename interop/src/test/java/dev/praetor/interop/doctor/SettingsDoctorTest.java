@@ -73,6 +73,35 @@ final class SettingsDoctorTest {
         }
     }
 
+    @Test
+    @Cures({Problem.PREFIX_FULL, Problem.INVALID_VALUES})
+    void keyRulesReachEveryServerAndNameTheDataThatPredatesThem() throws Exception {
+        try (Node s1 = new Node(directory, "s1", "127.0.0.1");
+                Node s2 = new Node(directory, "s2", "127.0.0.2")) {
+            s1.configure("role", "server = true\nbootstrap = true").start();
+            s2.configure("role", "server = true").retryJoin(s1).start();
+            s2.doctor().prepare("kv", "put", "shop/a.json", "{");
+            s2.doctor().prepare("kv", "put", "logs/a", "x".repeat(5_000));
+
+            s2.configure("rules", """
+                key_rules = [{ prefix = "shop/", validate = true }, { prefix = "logs/", max_bytes = 4000 }]
+                """);
+            s2.doctor().prepare("reload");
+
+            Fix full = s1.doctor().finds(Problem.PREFIX_FULL, "Delete keys");
+            assertThat(s2.doctor().run("kv", "put", "logs/b", "x").output()).contains("507", "\"logs/\"");
+            s2.doctor().prepare("kv", "delete", "logs/a");
+            full.clears();
+
+            Fix invalid = s1.doctor().finds(Problem.INVALID_VALUES, "Correct or delete");
+            assertThat(invalid.message()).contains("\"shop/a.json\" has invalid JSON at line 1, column 2");
+            assertThat(s2.doctor().run("kv", "put", "shop/a.json", "[").output())
+                    .contains("400", "invalid JSON");
+            s2.doctor().prepare("kv", "put", "shop/a.json", "{}");
+            invalid.clears();
+        }
+    }
+
     private static void assertRejected(Node node, String reason) {
         ExternalProgram.Result result = node.doctor().run("reload", "-adopt");
         assertThat(result.output()).startsWith("Error reloading: ").contains(reason);

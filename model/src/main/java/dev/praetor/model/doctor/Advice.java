@@ -58,6 +58,8 @@ public record Advice(Situation situation) {
                 restart("Upgrade to Java " + JavaRuntime.MINIMUM + " or later, or to a package that includes it");
             case CLIENT_JVM_OPTIONS -> restart("Start the agent with the -server flag");
             case STORE_FILLING, STORE_FULL -> makeRoom(names);
+            case PREFIX_FULL -> write("Delete keys under the prefix, or raise its max_bytes in key_rules and reload");
+            case INVALID_VALUES -> write("Correct or delete the invalid values");
             case HISTORY_DOMINATED ->
                 subjects.isEmpty()
                         ? "Repeat this check with a token that may list all keys"

@@ -50,6 +50,8 @@ public enum Problem {
     CLIENT_JVM_OPTIONS("runtime", "warn"),
     /** The server with the smallest heap. */
     STORE_FILLING("store", "warn"),
+    PREFIX_FULL("keys", "warn"),
+    INVALID_VALUES("keys", "warn"),
     LONG_GC_PAUSE("gc", "warn"),
     /** The voters that do not respond. */
     VOTERS_DOWN("quorum", "warn"),

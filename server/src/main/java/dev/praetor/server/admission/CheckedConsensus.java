@@ -33,7 +33,7 @@ public final class CheckedConsensus extends ForwardingConsensus {
             "Raft is overloaded: the writes that wait for conflicting writes exceed the limit of " + MAX_WAITING_BYTES
                     + " bytes";
 
-    private final StoreQuota quota;
+    private final KeyRuleGate next;
     private final WriteScheduler scheduler;
 
     /** Proposes commands. */
@@ -43,12 +43,12 @@ public final class CheckedConsensus extends ForwardingConsensus {
     }
 
     /**
-     * @param quota receives each command when its turn has come, and passes it on to {@code raft}
+     * @param next receives each command when its turn has come, and passes it on to {@code raft}
      * @param executor starts the writes that had to wait
      */
-    public CheckedConsensus(Consensus raft, StoreQuota quota, Executor executor) {
+    public CheckedConsensus(Consensus raft, KeyRuleGate next, Executor executor) {
         super(raft);
-        this.quota = quota;
+        this.next = next;
         scheduler = new WriteScheduler(raft::snapshot, executor, MAX_WAITING_BYTES);
     }
 
@@ -59,7 +59,7 @@ public final class CheckedConsensus extends ForwardingConsensus {
                 command.request(),
                 null,
                 () -> Effects.of(command),
-                write -> run(write, () -> quota.admit(command, expectedTerm, expectedTerm != ANY_TERM), reply)));
+                write -> run(write, () -> next.admit(command, expectedTerm, expectedTerm != ANY_TERM), reply)));
         return accepted ? reply : Reply.of(new Submission.NotAccepted(OVERLOADED));
     }
 
@@ -89,7 +89,7 @@ public final class CheckedConsensus extends ForwardingConsensus {
             throw new NotLeaderException("node is not the leader");
         }
         // The command names a term like a leader task's, but it is a client's and gets none of a task's exemptions.
-        return command -> quota.admit(command, checked.term(), false).map(submission -> {
+        return command -> next.admit(command, checked.term(), false).map(submission -> {
             if (submission instanceof Submission.NotAccepted rejected
                     && leadership().term() != checked.term()) {
                 throw new NotLeaderException(rejected.reason());

@@ -148,7 +148,9 @@ public final class Proposals {
      */
     private RuntimeException toException(Submission.NotAccepted notAccepted, String errorPrefix) {
         if (consensus.leadership().leading()) {
-            return RpcException.prefixed(errorPrefix, notAccepted.code(), notAccepted.reason());
+            // Consul's prefix would make a mistake in a value look like a failure of the cluster.
+            String prefix = notAccepted.code() == ErrorCode.INVALID_VALUE ? "" : errorPrefix;
+            return RpcException.prefixed(prefix, notAccepted.code(), notAccepted.reason());
         }
         return new NotLeaderException(notAccepted.reason());
     }

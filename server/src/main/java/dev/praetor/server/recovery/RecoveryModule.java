@@ -22,6 +22,7 @@ import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.ReplicaMethods;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.admission.PrefixLedger;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.clustersettings.SettingsModule;
@@ -64,6 +65,8 @@ public final class RecoveryModule implements ServerModule {
     private final SettingsModule settings;
     private final Supplier<ReplicaReport> replicas;
     private final JournalService history;
+    private final PrefixLedger prefixes;
+    private final InvalidValues invalidValues = new InvalidValues();
     private final boolean migrating;
 
     /** @param directory the Raft directory; {@code null} if the log is in memory */
@@ -73,7 +76,9 @@ public final class RecoveryModule implements ServerModule {
             SettingsModule settings,
             Supplier<ReplicaReport> replicas,
             JournalService history,
+            PrefixLedger prefixes,
             boolean migrating) {
+        this.prefixes = prefixes;
         this.history = history;
         this.replicas = replicas;
         this.settings = settings;
@@ -177,6 +182,12 @@ public final class RecoveryModule implements ServerModule {
             throws InterruptedException {
         StatusSurvey survey = servers.survey(DOCTOR_TIMEOUT);
         List<Observation> observed = observe(context, servers, survey);
+        KeyChecks keys = new KeyChecks(
+                context.consensus().snapshot(),
+                permissions.authorizer(),
+                context.settings().acl().keyList());
+        observed.add(keys.store(context.quota().usage()));
+        observed.addAll(keys.rules(prefixes, invalidValues));
         history.heavyKeys()
                 .map(heavy -> HistoryCheck.of(
                         heavy,
@@ -275,7 +286,6 @@ public final class RecoveryModule implements ServerModule {
                 .findings());
         findings.addAll(StorageCheck.of(survey.statuses()));
         findings.add(GcPauseCheck.of(survey.statuses()));
-        findings.add(context.quota().usage().observe());
         MeshRootCheck.of(CaTables.activeRoot(context.consensus().snapshot()), now)
                 .ifPresent(findings::add);
         findings.addAll(ClusterCaReport.findings(

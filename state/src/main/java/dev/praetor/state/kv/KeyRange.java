@@ -30,6 +30,12 @@ public final class KeyRange {
         return new KeyRange(frozen.rows(), KeyTables.rowKey(Scope.LOCAL, prefix));
     }
 
+    /** Returns a cursor at the range's first key that is not below a bound. It continues past the range's end. */
+    public Cursor<DirEntry> from(Bytes bound) {
+        byte[] row = KeyTables.rowKey(Scope.LOCAL, bound);
+        return rows.from(Arrays.compareUnsigned(row, prefix) > 0 ? row : prefix);
+    }
+
     /** Visits every key in order. */
     public void forEach(Consumer<DirEntry> visitor) {
         Cursor<DirEntry> cursor = rows.prefix(prefix);

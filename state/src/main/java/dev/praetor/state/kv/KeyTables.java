@@ -4,6 +4,8 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryCodec;
+import dev.praetor.model.request.RaftIndex;
+import dev.praetor.state.table.HeapSize;
 import dev.praetor.state.table.Index;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
@@ -46,7 +48,19 @@ public final class KeyTables {
             .raw(tombstone.key().array())
             .build());
 
+    private static final long EMPTY_ROW_BYTES =
+            HeapSize.of(new DirEntry(0, Bytes.EMPTY, 0, null, "", new RaftIndex(0, 0))) - HeapSize.of(Bytes.EMPTY);
+
     private KeyTables() {}
+
+    /** Returns what an entry adds to the store's quota. It omits the lock, so that acquiring one changes nothing. */
+    public static long heapBytes(DirEntry entry) {
+        Bytes value = entry.value();
+        return EMPTY_ROW_BYTES
+                + KEYS.keyBytes(rowKey(Scope.LOCAL, entry.key()))
+                + HeapSize.of(entry.key())
+                + (value == null || value.isEmpty() ? 0 : HeapSize.of(value));
+    }
 
     /** Returns the row key for a key, which is also the row prefix for keys under it. */
     static byte[] rowKey(Scope scope, Bytes key) {

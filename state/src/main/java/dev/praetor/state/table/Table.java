@@ -79,7 +79,7 @@ public final class Table<R> {
     }
 
     /** Returns the heap bytes of a row's primary key, including the reserve for deleting the row. */
-    long keyBytes(byte[] rowKey) {
+    public long keyBytes(byte[] rowKey) {
         return (1L + tombstoneTrees) * (HeapSize.TREE_ENTRY + rowKey.length + CHANGE_BYTES);
     }
 

@@ -17,6 +17,7 @@ import dev.praetor.model.wire.Codecs;
 import dev.praetor.model.wire.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,14 +71,23 @@ public final class ClusterValues {
 
     /** Every list that servers share is a set, so its order is ignored. */
     static String json(Object value) {
-        Object plain = switch (value) {
+        return new String(JsonWriter.encode(plain(value), Codecs.ANY), StandardCharsets.UTF_8);
+    }
+
+    private static Object plain(Object value) {
+        return switch (value) {
             case Duration duration -> GoDuration.format(duration);
             case Integer number -> Long.valueOf(number);
+            case List<?> blocks
+            when blocks.stream().anyMatch(Map.class::isInstance) ->
+                blocks.stream()
+                        .map(block -> new TreeMap<>(Settings.mapOf(block)))
+                        .sorted(Comparator.comparing(ClusterValues::json))
+                        .toList();
             case List<?> list ->
                 list.stream().map(String::valueOf).sorted().distinct().toList();
             default -> value;
         };
-        return new String(JsonWriter.encode(plain, Codecs.ANY), StandardCharsets.UTF_8);
     }
 
     /**
@@ -113,6 +123,7 @@ public final class ClusterValues {
         AgentlessConfig.validate(config, _ -> {});
         CleanupConfig.validate(config.settings());
         HeartbeatConfig.validate(config.settings());
+        KeyRuleConfig.validate(config.settings());
         MeshRules.checkVirtualIpRanges(config.settings());
         if (config.settings().get(EnrollmentKeys.CERT_TTL).compareTo(ClusterAuthority.MIN_CERT_TTL) < 0) {
             throw new ConfigException(
@@ -140,7 +151,17 @@ public final class ClusterValues {
             case JsonNumber number when kind == Kind.INT -> Long.valueOf(number.text());
             case JsonNumber number when kind == Kind.FLOAT -> Double.valueOf(number.doubleValue());
             case List<?> list when kind == Kind.STRINGS && list.stream().allMatch(String.class::isInstance) -> list;
+            case List<?> list
+            when kind == Kind.OBJECTS && list.stream().allMatch(Map.class::isInstance) ->
+                list.stream().map(ClusterValues::block).toList();
             case null, default -> null;
         };
+    }
+
+    /** The fields' types are left to {@link #validate}. */
+    private static Map<String, Object> block(@Nullable Object json) {
+        Map<String, Object> fields = new TreeMap<>(Settings.mapOf(json));
+        fields.replaceAll((_, field) -> field instanceof JsonNumber number ? Long.valueOf(number.text()) : field);
+        return fields;
     }
 }

@@ -76,6 +76,7 @@ final class ValidationRules {
         if (node.server()) {
             CleanupConfig.validate(settings);
             HeartbeatConfig.validate(settings);
+            KeyRuleConfig.validate(settings);
             checkLogStore();
             HistoryConfig.validate(settings);
             ClusterValues.checkSize(settings);

@@ -44,6 +44,7 @@ class ScopesTest {
             case STRING -> key.name().endsWith("v6") ? "\"fd00:9::/64\"" : "\"10.9.0.0/16\"";
             case STRINGS -> "[\"10.9.0.0/16\"]";
             case ANY -> SCHEDULE;
+            case OBJECTS -> "[{ prefix = \"a/\", validate = true, max_bytes = 7 }]";
             default -> throw new AssertionError("ClusterValues has no test for the kind of " + key);
         };
         int dot = key.name().indexOf('.');

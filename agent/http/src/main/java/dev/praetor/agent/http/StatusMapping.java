@@ -45,6 +45,7 @@ public final class StatusMapping {
 
     private static int status(ErrorCode code) {
         return switch (code) {
+            case INVALID_VALUE -> 400;
             case QUERY_NOT_FOUND -> 404;
             case CONFLICT -> 409;
             case RATE_LIMITED, TOO_MANY_CHECKS -> 429;

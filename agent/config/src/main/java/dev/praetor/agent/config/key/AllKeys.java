@@ -6,7 +6,7 @@ import java.util.List;
 /** Lists the declared settings. */
 public final class AllKeys {
 
-    /** The settings that have an effect, in the order of the reference. */
+    /** The settings that have an effect, in the order of the reference. Omits the fields of repeated blocks. */
     static final List<KeyGroup> SUPPORTED = List.of(
             NodeKeys.KEYS,
             ServiceKeys.KEYS,
@@ -45,7 +45,9 @@ public final class AllKeys {
 
     /** Returns the settings of one scope, in the order of the reference. */
     public static List<Key<?>> withScope(Scope scope) {
-        return current().stream().filter(key -> key.scope() == scope).toList();
+        return current().stream()
+                .filter(key -> key.scope() == scope && key.name().equals(key.relativeName()))
+                .toList();
     }
 
     /** Returns the deprecated names of current settings. */

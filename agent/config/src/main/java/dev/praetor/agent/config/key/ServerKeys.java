@@ -116,6 +116,23 @@ public final class ServerKeys {
             .scope(Scope.CLUSTER)
             .doc("Share of failed client agents, from 0 to 1, above which cleanup pauses.");
 
+    public static final Key<List<Map<String, Object>>> KEY_RULES = RELOADABLE
+            .objects("key_rules", Kind.OBJECTS)
+            .scope(Scope.CLUSTER)
+            .doc("[Syntax checks and size limits](../key-rules.md) for KV prefixes.");
+    public static final Key<String> RULE_PREFIX = RELOADABLE
+            .text("key_rules[].prefix", "")
+            .scope(Scope.CLUSTER)
+            .doc("Ends with a slash, or is empty for all keys. Required.");
+    public static final Key<Boolean> RULE_VALIDATE = RELOADABLE
+            .flag("key_rules[].validate", false)
+            .scope(Scope.CLUSTER)
+            .doc("Rejects values with invalid syntax. If it is not set, an enclosing prefix decides.");
+    public static final Key<Long> RULE_MAX_BYTES = RELOADABLE
+            .number("key_rules[].max_bytes", 0)
+            .scope(Scope.CLUSTER)
+            .doc("Limit on the memory of the keys under the prefix. Omit it for no limit.");
+
     public static final Key<Boolean> HISTORY_ENABLED =
             KEYS.flag("history.enabled", true).doc("Records changes in the history journal.");
     public static final Key<Duration> HISTORY_MAX_AGE =
