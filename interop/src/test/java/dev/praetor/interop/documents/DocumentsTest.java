@@ -24,6 +24,7 @@ final class DocumentsTest {
             "docs/agentless.md",
             "docs/history.md",
             "docs/configuration.md",
+            "docs/key-rules.md",
             OPERATE,
             "docs/monitoring.md",
             "docs/moving.md",
