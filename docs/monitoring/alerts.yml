@@ -210,6 +210,26 @@ groups:
           summary: "ACLs block a registration on {{ $labels.instance }}"
           description: The agent's log names the registration that needs a token.
 
+      # The next two rules need service:read for Prometheus's token. They drop the label "instance", so that an election
+      # does not restart them. A service whose last instance has deregistered reports zeros for an hour.
+      - alert: PraetorNoHealthyInstance
+        expr: max by (job, service) (consul_praetor_service_instances{status="passing"}) == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The service {{ $labels.service }} has no passing instance in {{ $labels.job }}"
+          description: Check its instances in the web UI. If it was removed on purpose, the alert ends within an hour.
+
+      - alert: PraetorConfigRejected
+        expr: max by (job, service) (consul_praetor_service_config_rejected) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Instances of {{ $labels.service }} reject their configuration, and may fail at their next restart"
+          description: Run "praetor kv status" for the reason, and correct the change or roll it back.
+
       - alert: PraetorFileDescriptorsLow
         expr: process_open_fds / process_max_fds > 0.8 and on (job, instance) consul_runtime_alloc_bytes
         for: 5m

@@ -78,6 +78,8 @@ import dev.praetor.model.peering.TrustBundleWriteCodec;
 import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.PreparedQueryRequest;
 import dev.praetor.model.replicas.Checkpoint;
+import dev.praetor.model.report.ConfigReport;
+import dev.praetor.model.report.ReportWrite;
 import dev.praetor.model.request.DeregisterRequestBuilder;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RestoreRequest;
@@ -104,6 +106,7 @@ import dev.praetor.state.migration.MigrationStateModule;
 import dev.praetor.state.migration.ReplayStateModule;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
+import dev.praetor.state.report.ReportStateModule;
 import dev.praetor.state.settings.SettingsStateModule;
 import dev.praetor.state.system.SystemStateModule;
 import java.time.Duration;
@@ -256,6 +259,13 @@ public final class Commands {
                                         "",
                                         Duration.ofHours(1),
                                         List.of(new BackupStatus("/backups", null, "disk full"))),
+                                new WriteRequest(""))),
+                new Command(
+                        ReportStateModule.REPORT_CONFIG,
+                        new ReportWrite(
+                                "",
+                                new ConfigReport("n1", "web", "config/", 7, "rejected", "no port"),
+                                false,
                                 new WriteRequest(""))),
                 new Command(MigrationStateModule.MIGRATION, MigrationUpdate.commit(MigrationRecord.INITIAL)),
                 new Command(ReplayStateModule.REPLAY, ReplayRequest.start(9, new ReplayPosition(5, 121))),

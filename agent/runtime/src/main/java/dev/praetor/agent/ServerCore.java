@@ -25,6 +25,7 @@ import dev.praetor.agent.telemetry.LeadershipTelemetry;
 import dev.praetor.agent.telemetry.LogTelemetry;
 import dev.praetor.agent.telemetry.RpcTelemetry;
 import dev.praetor.agent.telemetry.ServerTelemetry;
+import dev.praetor.agent.telemetry.ServiceTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
@@ -191,6 +192,7 @@ record ServerCore(
         raft.onLeadership(new LeadershipTelemetry(agent.metrics));
         new ServerTelemetry(
                 agent.metrics, agent.config.node().datacenter(), gossip.pools().lan(), node);
+        ServiceTelemetry.install(agent.metrics, raft, agent.clock);
     }
 
     /**

@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ObjDoubleConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,7 @@ public final class Metrics implements AutoCloseable {
     private final @Nullable Sinks sinks;
     private final ConcurrentMap<Id, Gauge> gauges = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, GaugeFamily> families = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, Supplier<List<RestrictedSeries>>> restricted = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> counters = new ConcurrentHashMap<>();
     private final ConcurrentMap<Id, Sample> samples = new ConcurrentHashMap<>();
 
@@ -99,9 +103,17 @@ public final class Metrics implements AutoCloseable {
             startMillis = intervalStart();
             hasComplete = true;
         }
+        pushRestricted();
         if (!listeners.isEmpty()) {
             byte[] json = json();
             listeners.forEach(each -> Tasks.run("metrics_listener", () -> each.accept(json)));
+        }
+    }
+
+    private void pushRestricted() {
+        Sinks targets = sinks;
+        if (targets != null) {
+            forEachRestricted(names::requests, _ -> true, targets::emit);
         }
     }
 
@@ -165,6 +177,31 @@ public final class Metrics implements AutoCloseable {
         return families.computeIfAbsent(name, _ -> new GaugeFamily(name, sinks));
     }
 
+    /**
+     * Registers a gauge that only some readers may see. It is left out wherever the reader is unknown: in {@link
+     * #listen}, in {@link #signalText}, and in sinks unless a filter has exactly its name.
+     *
+     * @param source returns the current series for each read, so none is ever stale. It bounds their number
+     */
+    public void restrictedGauge(String name, Supplier<List<RestrictedSeries>> source) {
+        restricted.put(name, source);
+    }
+
+    private void forEachRestricted(Predicate<String> wanted, Predicate<String> readable, ObjDoubleConsumer<Id> reader) {
+        restricted.forEach((name, source) -> {
+            if (wanted.test(name) && names.allows(names.gauge(name))) {
+                Tasks.run("metrics_collector", () -> {
+                    for (RestrictedSeries series : source.get()) {
+                        if (readable.test(series.subject())) {
+                            reader.accept(
+                                    Id.of(Kind.GAUGE, name, series.labels().toArray(Label[]::new)), series.value());
+                        }
+                    }
+                });
+            }
+        });
+    }
+
     private void forEachInFamilies(BiConsumer<Id, Gauge> reader) {
         families.values().forEach(family -> family.forEach(reader));
     }
@@ -197,6 +234,15 @@ public final class Metrics implements AutoCloseable {
     public byte[] json() {
         MetricsJson json = new MetricsJson(reportedStart());
         report(json);
+        return json.text().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Like {@link #json()}, with the current values of the restricted series whose subjects are readable. */
+    public byte[] json(Predicate<String> readable) {
+        MetricsJson json = new MetricsJson(reportedStart());
+        report(json);
+        forEachRestricted(
+                _ -> true, readable, (id, value) -> json.gauge(names.fullName(id), id.labels(), (float) value));
         return json.text().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -247,11 +293,17 @@ public final class Metrics implements AutoCloseable {
 
     /** Returns the Prometheus text, or {@code null} if its retention time is not positive. */
     public byte @Nullable [] prometheus() {
+        return prometheus(_ -> false);
+    }
+
+    /** Like {@link #prometheus()}, with the restricted series whose subjects are readable. */
+    public byte @Nullable [] prometheus(Predicate<String> readable) {
         if (retentionMillis <= 0) {
             return null;
         }
         collect();
         PrometheusText text = new PrometheusText(names);
+        forEachRestricted(_ -> true, readable, (id, value) -> text.familyGauge(id, (float) value));
         synchronized (this) {
             long now = clock.wallMillis();
             gauges.forEach((id, gauge) -> {

@@ -6,6 +6,7 @@ import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,51 @@ class MetricsTest {
                 .contains("\"Counters\":[{\"Name\":\"consul.client.rpc\",\"Count\":2,\"Rate\":0.3,\"Sum\":3,\"Min\":1,"
                         + "\"Max\":2,\"Mean\":1.5,\"Stddev\":0.7071067811865476,\"Labels\":{}}]")
                 .contains("\"Points\":[]");
+    }
+
+    @Test
+    void showsRestrictedSeriesOnlyToKnownReadersAndToSinksThatRequestThem() {
+        List<String> pushed = new ArrayList<>();
+        MetricSink sink = new MetricSink() {
+            @Override
+            public void gauge(String name, List<Label> labels, double value) {
+                labels.forEach(label -> pushed.add(label.value()));
+            }
+
+            @Override
+            public void counter(String name, List<Label> labels, double value) {}
+
+            @Override
+            public void sample(String name, List<Label> labels, double value) {}
+
+            @Override
+            public void close() {}
+        };
+        Metrics exported = new Metrics(names, Duration.ofMinutes(1), List.of(sink), clock, timers);
+        exported.restrictedGauge(
+                "instances",
+                () -> List.of(
+                        new RestrictedSeries("shop", List.of(new Label("service", "shop")), 1),
+                        new RestrictedSeries("payroll", List.of(new Label("service", "payroll")), 2)));
+        List<String> streamed = new ArrayList<>();
+        exported.listen(json -> streamed.add(new String(json, StandardCharsets.UTF_8)));
+        timers.advance(Duration.ofSeconds(10));
+
+        assertThat(exported.json("shop"::equals))
+                .asString(StandardCharsets.UTF_8)
+                .contains("shop")
+                .doesNotContain("payroll");
+        assertThat(exported.prometheus("shop"::equals))
+                .asString(StandardCharsets.UTF_8)
+                .contains("consul_instances{service=\"shop\"} 1")
+                .doesNotContain("payroll");
+        assertThat(streamed).singleElement().asString().doesNotContain("shop", "payroll");
+        assertThat(exported.signalText()).doesNotContain("shop", "payroll");
+        assertThat(pushed).doesNotContain("shop", "payroll");
+
+        exported.filter(List.of("+consul.instances"), true);
+        timers.advance(Duration.ofSeconds(10));
+        assertThat(pushed).contains("shop", "payroll");
     }
 
     @Test

@@ -145,6 +145,11 @@ class EndpointPermissionsTest {
         if (changed) {
             resetData();
         }
+        if (row.subject().equals("GET /v1/praetor/config-reports")) {
+            agent.put("/v1/praetor/config-reports", """
+                {"Node": "n1", "ServiceID": "web", "Prefix": "k/", "Index": 1, "Status": "applied"}
+                """);
+        }
         if (row.isOpen()) {
             Response fullResponse = call(row, AclAgent.MANAGEMENT);
             assertThat(call(row, agent.token("").secret()).status())

@@ -23,6 +23,7 @@ final class DocumentsTest {
             "docs/guide.md",
             "docs/agentless.md",
             "docs/history.md",
+            "docs/config-reports.md",
             OPERATE,
             "docs/monitoring.md",
             "docs/moving.md",

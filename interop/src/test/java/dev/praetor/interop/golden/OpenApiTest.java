@@ -60,6 +60,9 @@ final class OpenApiTest {
         GET    | internal/ui/node/n1 |
         GET    | internal/ui/service-topology/web?kind= |
         GET    | praetor/backup |
+        PUT    | praetor/config-reports | {"Node": "n1", "ServiceID": "web", "Index": 1, "Status": "applied"}
+        GET    | praetor/config-reports?key=web |
+        DELETE | praetor/config-reports?node=n1&service-id=web |
         GET    | praetor/connect/explain?source=web&destination=db |
         GET    | praetor/connect/proxies |
         GET    | praetor/doctor |

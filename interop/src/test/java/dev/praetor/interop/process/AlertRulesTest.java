@@ -74,6 +74,7 @@ final class AlertRulesTest {
         slowMachines();
         faultyDisks();
         differingReplica();
+        failingServices();
         blockedRegistration();
         frequentElections();
         neglectedServer();
@@ -186,6 +187,41 @@ final class AlertRulesTest {
         assertFires("PraetorDataSetAside", real, () -> real.with("consul_praetor_storage_set_aside", _ -> 1));
         assertFires(
                 "PraetorRaftSnapshotFailing", real, () -> real.with("consul_praetor_storage_snapshot_failing", _ -> 1));
+    }
+
+    private void failingServices() {
+        TestAgent client = agent("client");
+        Scrape healthy = scrape();
+        String report = """
+            {"ServiceID": "web", "Prefix": "config/web/", "Index": 1, "Status": "rejected", "Reason": "no port"}
+            """;
+        eventually(() -> assertThat(client.put("/v1/praetor/config-reports" + AS_ROOT, report)
+                        .statusCode())
+                .isEqualTo(200));
+        assertFires("PraetorConfigRejected", healthy, this::scrape);
+
+        eventually(() -> assertThat(client.put("/v1/agent/service/maintenance/web" + AS_ROOT + "&enable=true", "")
+                        .statusCode())
+                .isEqualTo(200));
+        assertFires("PraetorNoHealthyInstance", healthy, this::scrape);
+
+        // The alert outlasts the last instance and the leader.
+        assertThat(client.put("/v1/agent/service/deregister/web" + AS_ROOT, "").statusCode())
+                .isEqualTo(200);
+        String former = leader();
+        eventually(() -> {
+            if (leader().equals(former)) {
+                agent(former).post("/v1/operator/raft/transfer-leader" + AS_ROOT, "");
+            }
+            Scrape now = scrape();
+            assertThat(now.sum("consul_praetor_service_instances", "service=\"web\""))
+                    .isZero();
+            assertThat(now.values().keySet())
+                    .filteredOn(series -> series.startsWith("consul_praetor_service_"))
+                    .isNotEmpty()
+                    .noneMatch(series -> series.contains("instance=\"" + former + "\""));
+        });
+        assertFires("PraetorNoHealthyInstance", healthy, this::scrape);
     }
 
     private void blockedRegistration() throws IOException {

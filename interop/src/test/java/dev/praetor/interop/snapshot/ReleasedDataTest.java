@@ -9,6 +9,7 @@ import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -142,6 +143,26 @@ final class ReleasedDataTest {
                             .doesNotContain("\"after\"");
                 }
             }
+        }
+    }
+
+    /** Applications report by default, which must neither end the chance to downgrade nor fill the log. */
+    @Test
+    void configReportsWaitUntilTheUpgradeIsFinished() throws IOException {
+        unpack("first");
+        try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
+            server.put("/v1/agent/service/register", "{\"Name\": \"shop\"}");
+            String path = "/v1/praetor/config-reports";
+            String report = "{\"ServiceID\": \"shop\", \"Index\": 1, \"Status\": \"applied\"}";
+            for (HttpResponse<String> response : List.of(server.put(path, report), server.get(path))) {
+                assertThat(response.statusCode()).isEqualTo(501);
+                assertThat(response.body()).contains("operator finish-upgrade");
+            }
+            assertThat(server.log()).doesNotContain("config-reports");
+
+            assertThat(server.put("/v1/praetor/finish-upgrade", "").statusCode())
+                    .isEqualTo(200);
+            assertThat(server.put(path, report).body()).isEqualTo("true");
         }
     }
 

@@ -26,6 +26,7 @@ import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.ConfigReportMethods;
 import dev.praetor.protocol.CoordinateMethods;
 import dev.praetor.protocol.FederationMethods;
 import dev.praetor.protocol.HistoryMethods;
@@ -211,6 +212,7 @@ class PermissionsTableTest {
             for (String rules : rules(row, level)) {
                 prepare();
                 prepareAgentless(row);
+                prepareConfigReport(row);
                 prepareMesh(row);
                 prepareHistory(row);
                 preparePeering(row);
@@ -228,6 +230,14 @@ class PermissionsTableTest {
             server.node.agentless().configure(TestServer.agentApi(10));
             asRoot(AgentlessMethods.REGISTER, """
                 {"Service": {"Service": "web"}, "Checks": [{"Check": {"CheckID": "c"}, "Definition": "{\\"TTL\\":\\"1h\\"}"}]}
+                """);
+        }
+    }
+
+    private void prepareConfigReport(Row row) {
+        if (row.method().equals(ConfigReportMethods.LIST.name())) {
+            asRoot(ConfigReportMethods.APPLY, """
+                {"Report": {"Node": "n1", "ServiceID": "web", "Prefix": "k/", "Index": 1, "Status": "applied"}}
                 """);
         }
     }

@@ -100,6 +100,8 @@ import dev.praetor.model.query.QueryTemplateOptions;
 import dev.praetor.model.query.ServiceQueryBuilder;
 import dev.praetor.model.removal.RemoveRequest;
 import dev.praetor.model.replicas.Checkpoint;
+import dev.praetor.model.report.ConfigReport;
+import dev.praetor.model.report.ReportWrite;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.RestoreRequest;
@@ -126,6 +128,7 @@ import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConfigMethods;
+import dev.praetor.protocol.ConfigReportMethods;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.CoordinateMethods;
 import dev.praetor.protocol.FederationMethods;
@@ -212,6 +215,20 @@ final class Generators {
                         new ExpiringKeyRequest(
                                 "dc1", entry(), random.nextBoolean(), Duration.ofSeconds(random.nextInt(5)), TOKEN));
             case "AGENTLESS_REGISTER" -> commandAndCall(AgentlessMethods.REGISTER, clusterRegistration());
+            case "REPORT_CONFIG" ->
+                commandAndCall(
+                        ConfigReportMethods.APPLY,
+                        new ReportWrite(
+                                "dc1",
+                                new ConfigReport(
+                                        node(),
+                                        name(),
+                                        any("", "a/"),
+                                        1 + random.nextInt(9),
+                                        any("applied", "rejected"),
+                                        name()),
+                                random.nextInt(4) == 0,
+                                TOKEN));
             case "AGENTLESS_PRUNE" -> new Input(new PruneDefinitions(List.of("c", "orphan")), null);
             case "EXPIRE_KEYS" ->
                 new Input(new ExpireKeys(List.of(entry().key(), entry().key()), random.nextLong()), null);

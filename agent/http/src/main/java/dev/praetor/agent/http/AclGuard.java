@@ -70,6 +70,14 @@ public final class AclGuard {
         return requiring(granted -> granted.require(Resource.AGENT, Access.READ, nodeName), handler);
     }
 
+    /** Like {@link #agentRead}, for a handler that also filters its response by the permissions. */
+    public Handler agentReadWith(Function<Permissions, Handler> handler) {
+        return withPermissions(request -> granted -> {
+            granted.require(Resource.AGENT, Access.READ, nodeName);
+            return handler.apply(granted).handle(request);
+        });
+    }
+
     /** Like {@link #agentRead}, for a streamed response. The stream ends when the token loses the permission. */
     public Handler agentReadStream(Timers timers, Handler handler) {
         return agentRead(request -> handler.handle(request).map(response -> guarded(response, request, timers)));

@@ -136,7 +136,7 @@ public final class AgentRoutes {
                 .returns(MetricsRead.class)
                 .produces("text/plain")
                 .onWorker()
-                .handler(guard.agentRead(new MetricsRead(metrics)));
+                .handler(guard.agentReadWith(granted -> new MetricsRead(metrics, granted)));
         routes.get("/v1/agent/metrics/stream", "Stream metrics as one JSON object per interval")
                 .produces("*/*")
                 .handler(guard.agentReadStream(api.timers(), new MetricsStream(parameters, metrics)));

@@ -5,6 +5,9 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.protocol.auth.Permissions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -12,7 +15,7 @@ import java.util.List;
  * {@code GET /v1/agent/metrics}: the last interval as JSON, or totals since startup in Prometheus format (metrics.md
  * section 1).
  */
-public record MetricsRead(Metrics metrics) implements Handler {
+public record MetricsRead(Metrics metrics, Permissions permissions) implements Handler {
 
     private static final String DISABLED_REASON = "Prometheus is not enabled since its retention time is not positive";
     /** Consul returns an empty body here. Scrapers skip this comment, and it tells a human what to do. */
@@ -25,13 +28,17 @@ public record MetricsRead(Metrics metrics) implements Handler {
     @Override
     public Reply<Response> handle(Request request) {
         if (!wantsPrometheus(request)) {
-            return Reply.of(Response.json(metrics.json()));
+            return Reply.of(Response.json(metrics.json(this::mayRead)));
         }
-        byte[] text = metrics.prometheus();
+        byte[] text = metrics.prometheus(this::mayRead);
         if (text == null) {
             return Reply.of(Response.json(DISABLED_HINT).with("X-Consul-Reason", DISABLED_REASON));
         }
         return Reply.of(new Response(200, TEXT, List.of(), text));
+    }
+
+    private boolean mayRead(String service) {
+        return permissions.allows(Resource.SERVICE, Access.READ, service);
     }
 
     private static boolean wantsPrometheus(Request request) {

@@ -1,0 +1,72 @@
+package dev.praetor.agent.telemetry;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.agent.telemetry.ServiceCensus.Count;
+import dev.praetor.base.metrics.Label;
+import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.metrics.RestrictedSeries;
+import dev.praetor.base.time.Clock;
+import dev.praetor.consensus.Consensus;
+import dev.praetor.model.catalog.HealthCheck;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The {@code praetor.service.*} gauges, which only the leader reports. They are counted when read. Thread-safe. */
+public final class ServiceTelemetry {
+
+    private final Metrics metrics;
+    private final Consensus consensus;
+    private final Clock clock;
+
+    @GuardedBy("this")
+    private final ServiceCensus census = new ServiceCensus();
+
+    private ServiceTelemetry(Metrics metrics, Consensus consensus, Clock clock) {
+        this.metrics = metrics;
+        this.consensus = consensus;
+        this.clock = clock;
+    }
+
+    public static void install(Metrics metrics, Consensus consensus, Clock clock) {
+        ServiceTelemetry telemetry = new ServiceTelemetry(metrics, consensus, clock);
+        metrics.collector(telemetry::observe);
+        metrics.restrictedGauge("praetor.service.instances", telemetry::instances);
+        metrics.restrictedGauge("praetor.service.config_rejected", telemetry::rejections);
+    }
+
+    private synchronized void observe() {
+        // A server that replays its log would see services depart that have long been gone.
+        if (!metrics.isWatched() || !consensus.hasCaughtUp()) {
+            return;
+        }
+        census.observe(consensus.snapshot(), clock.nanoTime());
+        metrics.gaugeFamily("praetor.service.omitted")
+                .replace(consensus.leadership().leading() ? Map.of(List.of(), (double) census.omitted()) : Map.of());
+    }
+
+    private synchronized List<Count> counts() {
+        return consensus.leadership().leading() ? census.count(consensus.snapshot(), clock.nanoTime()) : List.of();
+    }
+
+    private List<RestrictedSeries> instances() {
+        return counts().stream()
+                .flatMap(count -> Stream.of(
+                        series(count, HealthCheck.PASSING, count.passing()),
+                        series(count, HealthCheck.WARNING, count.warning()),
+                        series(count, HealthCheck.CRITICAL, count.critical())))
+                .toList();
+    }
+
+    private static RestrictedSeries series(Count count, String status, int instances) {
+        List<Label> labels = List.of(new Label("service", count.service()), new Label("status", status));
+        return new RestrictedSeries(count.service(), labels, instances);
+    }
+
+    private List<RestrictedSeries> rejections() {
+        return counts().stream()
+                .map(count -> new RestrictedSeries(
+                        count.service(), List.of(new Label("service", count.service())), count.rejecting()))
+                .toList();
+    }
+}
