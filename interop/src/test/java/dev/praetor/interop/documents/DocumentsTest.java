@@ -25,6 +25,7 @@ final class DocumentsTest {
             "docs/history.md",
             "docs/configuration.md",
             "docs/key-rules.md",
+            "docs/config-reports.md",
             OPERATE,
             "docs/monitoring.md",
             "docs/moving.md",
