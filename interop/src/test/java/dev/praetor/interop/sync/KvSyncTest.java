@@ -41,7 +41,9 @@ final class KvSyncTest {
 
     @BeforeAll
     void start(@TempDir Path directory) {
-        agent = DefaultDenyAgents.server(directory);
+        agent = DefaultDenyAgents.server(
+                directory,
+                List.of("-hcl", "key_rules = [{ prefix = \"ruled/\", validate = true, max_bytes = 65536 }]"));
     }
 
     @AfterAll
@@ -217,12 +219,25 @@ final class KvSyncTest {
     }
 
     @Test
+    void serversEnforceKeyRules() throws IOException {
+        SyncFixture ruled = new SyncFixture(agent, agent.url(), ROOT, shop.directory(), "ruled/");
+        ruled.file("a", "1");
+        ruled.file("b.json", "{");
+        assertThat(ruled.failedSync("-validate=false")).contains("400", "\"P/b.json\": invalid JSON at line 1");
+        ruled.file("b.json", "{}");
+        ruled.file("c", new byte[65_536]);
+        assertThat(ruled.failedSync()).contains("507", "\"P/\"");
+        ruled.sync("-yes", "-exclude=c").assertSuccess();
+    }
+
+    @Test
     void takesFilesAsPeopleSaveThem() throws IOException {
         shop.put("windows.yml", "a: 1\nb: 2\n");
         shop.file("windows.yml", "\ufeffa: 1\r\nb: 2\r\n");
         shop.file("one-line.json", "{}\n");
         shop.file("port", "8080\n");
-        shop.file("host", "db\r\n");
+        shop.file("host", "db\r\n\r\n");
+        shop.file("spaced", "a ");
         shop.file("marked", "\ufeffon");
         shop.file("two-lines", "a\nb\n");
         shop.file("menu du café/100% + a?b#c", "x");
@@ -236,6 +251,7 @@ final class KvSyncTest {
                         "~ P/windows.yml\n    (adds a byte order mark)\n    (adds CRLF line endings)\n",
                         "Warning: D/host, D/port: the line ending becomes part of the value. Use -trim",
                         "Warning: D/marked: the byte order mark",
+                        "Warning: D/spaced: the value ends with a space",
                         "Warning: D/windows.yml~: this looks like a backup",
                         "Warning: D/cafe\u0301: the name has decomposed accents")
                 .doesNotContain(".swp", ".#");
@@ -325,8 +341,15 @@ final class KvSyncTest {
 
     @Test
     void exportNamesTheKeysThatCannotBeFiles() {
-        List<String> unfit =
-                List.of("../escaped", "/absolute", ".git/config", "a//b", "nul\0", "x".repeat(256), "deep/".repeat(900) + "x", "folder/");
+        List<String> unfit = List.of(
+                "../escaped",
+                "/absolute",
+                ".git/config",
+                "a//b",
+                "nul\0",
+                "x".repeat(256),
+                "deep/".repeat(900) + "x",
+                "folder/");
         Map<String, byte[]> values = new TreeMap<>(Map.of("db", new byte[1], "db/host", new byte[1]));
         unfit.forEach(name -> values.put(name, new byte[1]));
         store(values);

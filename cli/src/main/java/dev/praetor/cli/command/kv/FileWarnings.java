@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the files that would probably not become the key or value that their author expects. Not thread-safe. */
 final class FileWarnings {
@@ -20,6 +21,7 @@ final class FileWarnings {
 
     private enum Kind {
         LINE_ENDING("the line ending becomes part of the value. Use -trim to remove it"),
+        TRAILING_SPACE("the value ends with a space"),
         BYTE_ORDER_MARK("the byte order mark becomes part of the value. Save the file as UTF-8 without one"),
         UTF_16("the value is UTF-16, which most applications cannot read. Save the file as UTF-8"),
         LEFTOVER("this looks like a backup or system file. Delete it, or use -exclude"),
@@ -34,22 +36,30 @@ final class FileWarnings {
 
     private final Map<Kind, List<String>> files = new EnumMap<>(Kind.class);
 
-    /** Returns a value without its line ending, if it is one line of text in a file without a known extension. */
+    /** Returns a {@linkplain #onlyLine one-line value} without its line ending, and any other value as it is. */
     static Bytes trim(String name, Bytes value) {
-        int last = value.length() - 1;
-        if (last < 0
-                || value.indexOf(Bytes.of("\n"), 0) != last
-                || Syntax.of(name) != null
-                || ValueDiff.text(value) == null) {
-            return value;
+        String line = onlyLine(name, value);
+        return line == null ? value : Bytes.of(line);
+    }
+
+    /** Returns the first line of a text file without a known extension if only blank lines follow, otherwise null. */
+    private static @Nullable String onlyLine(String name, Bytes value) {
+        String text = Syntax.of(name) == null ? ValueDiff.text(value) : null;
+        if (text == null) {
+            return null;
         }
-        return value.slice(0, last > 0 && value.at(last - 1) == '\r' ? last - 1 : last);
+        String first = text.lines().findFirst().orElse("");
+        return text.substring(first.length()).isBlank() ? first : null;
     }
 
     /** @param shown the file's path for messages */
     void check(String name, String shown, Bytes value) {
-        if (trim(name, value).length() < value.length()) {
+        String line = onlyLine(name, value);
+        if (line != null && Bytes.of(line).length() < value.length()) {
             add(Kind.LINE_ENDING, shown);
+        }
+        if (line != null && !line.equals(line.stripTrailing())) {
+            add(Kind.TRAILING_SPACE, shown);
         }
         if (Syntax.of(name) == null && value.startsWith(Bytes.of("\ufeff"))) {
             add(Kind.BYTE_ORDER_MARK, shown);
