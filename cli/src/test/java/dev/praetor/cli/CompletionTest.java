@@ -45,7 +45,8 @@ class CompletionTest {
     void completesCommandNames() {
         assertThat(complete("consul ")).contains("agent", "kv", "watch").doesNotContain("kv get", "-help");
         assertThat(complete("consul k")).containsExactly("keygen", "keyring", "kv");
-        assertThat(complete("consul kv ")).containsExactly("delete", "export", "get", "import", "put", "status");
+        assertThat(complete("consul kv "))
+                .containsExactly("delete", "export", "get", "import", "put", "status", "sync");
         assertThat(complete("/usr/bin/consul  catalog  no")).containsExactly("nodes");
         assertThat(complete("consul bogus k")).containsExactly("keygen", "keyring", "kv");
         assertThat(complete("consul -"))

@@ -72,6 +72,7 @@ final class OpenApiTest {
         GET    | praetor/explain/listing?node=n1 |
         GET    | praetor/features |
         GET    | praetor/health |
+        PUT    | praetor/sync?prefix=shop&message=m | {"Set": [{"Key": "shop/a", "Value": "MQ=="}]}
         GET    | praetor/history |
         GET    | praetor/migration |
         GET    | praetor/search?q=web |

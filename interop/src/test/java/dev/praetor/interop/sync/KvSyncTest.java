@@ -168,12 +168,13 @@ final class KvSyncTest {
 
     @Test
     void prunesOnlyWhatCouldBeAFile() throws IOException {
-        for (String name : List.of("", ".lock", "README.md", "docs/a.md", "drafts/a", "empty/", "old", "x/drafts/a")) {
+        for (String name :
+                List.of("", ".lock", "README.txt", "docs/a.txt", "drafts/a", "empty/", "old", "x/drafts/a")) {
             shop.put(name, "");
         }
         shop.file(".git/config", "x");
-        shop.file("NOTES.md", "x");
-        String[] flags = {"-prune", "-exclude=*.md", "-exclude=/drafts/"};
+        shop.file("NOTES.txt", "x");
+        String[] flags = {"-prune", "-exclude=*.txt", "-exclude=/drafts/"};
         assertThat(shop.failedSync(flags)).contains("no files to sync", "-force");
         shop.file("a", "1");
         assertThat(shop.run("kv", "sync", "-prune", "-yes", shop.directory().toString(), "/")
@@ -183,7 +184,7 @@ final class KvSyncTest {
         Files.delete(shop.directory().resolve("a"));
 
         shop.sync(flags[0], flags[1], flags[2], "-force", "-yes").assertSuccess();
-        assertThat(shop.names()).containsExactly("", ".lock", "README.md", "docs/a.md", "drafts/a");
+        assertThat(shop.names()).containsExactly("", ".lock", "README.txt", "docs/a.txt", "drafts/a");
     }
 
     @Test
