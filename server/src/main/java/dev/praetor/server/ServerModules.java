@@ -1,5 +1,6 @@
 package dev.praetor.server;
 
+import dev.praetor.server.admission.PrefixLedger;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cleanup.CleanupModule;
 import dev.praetor.server.clock.ClockModule;
@@ -29,6 +30,7 @@ import dev.praetor.server.endpoint.peering.PeeringModule;
 import dev.praetor.server.endpoint.praetor.PraetorModule;
 import dev.praetor.server.endpoint.query.QueryModule;
 import dev.praetor.server.endpoint.removal.RemovalModule;
+import dev.praetor.server.endpoint.report.ReportModule;
 import dev.praetor.server.endpoint.session.SessionModule;
 import dev.praetor.server.endpoint.status.StatusModule;
 import dev.praetor.server.endpoint.txn.TxnModule;
@@ -51,6 +53,7 @@ final class ServerModules {
     final CleanupModule cleanup = new CleanupModule();
     final BackupModule backups = new BackupModule();
     final AgentlessModule agentless = new AgentlessModule();
+    final PrefixLedger prefixes = new PrefixLedger();
     final SessionModule sessions;
     final HeartbeatModule heartbeats;
     final HistoryModule history;
@@ -79,6 +82,7 @@ final class ServerModules {
                 new AclModule(),
                 new ConfigModule(gateways::statusWritten),
                 new RemovalModule(),
+                new ReportModule(),
                 new KvModule(sessions.lockDelays()),
                 sessions,
                 operator,
@@ -111,6 +115,7 @@ final class ServerModules {
                         clusterSettings,
                         replicas::report,
                         history.journalService(),
+                        prefixes,
                         extensions.relay() != null),
                 replicas,
                 new SidecarModule(),

@@ -60,6 +60,9 @@ final class OpenApiTest {
         GET    | internal/ui/node/n1 |
         GET    | internal/ui/service-topology/web?kind= |
         GET    | praetor/backup |
+        PUT    | praetor/config-reports | {"Node": "n1", "ServiceID": "web", "Index": 1, "Status": "applied"}
+        GET    | praetor/config-reports?key=web |
+        DELETE | praetor/config-reports?node=n1&service-id=web |
         GET    | praetor/connect/explain?source=web&destination=db |
         GET    | praetor/connect/proxies |
         GET    | praetor/doctor |
@@ -69,6 +72,7 @@ final class OpenApiTest {
         GET    | praetor/explain/listing?node=n1 |
         GET    | praetor/features |
         GET    | praetor/health |
+        PUT    | praetor/sync?prefix=shop&message=m | {"Set": [{"Key": "shop/a", "Value": "MQ=="}]}
         GET    | praetor/history |
         GET    | praetor/migration |
         GET    | praetor/search?q=web |
