@@ -15,6 +15,8 @@ export interface Digest {
     readonly rowsIn: (records: readonly HistoryRecord[]) => number;
     /** A load continues with older pages until it has added this many rows. */
     readonly wantedRows: number;
+    /** The index to continue at, if the list does not need the remaining records of its oldest write. */
+    readonly skipTo?: (records: readonly HistoryRecord[]) => number | undefined;
 }
 
 const EVERY_RECORD: Digest = { reduce: (records) => records, rowsIn: (records) => records.length, wantedRows: 0 };
@@ -69,7 +71,8 @@ export class HistoryFeed {
             left > 0 && page.next !== undefined && this.digest.rowsIn(page.records) < goal;
             left -= 1
         ) {
-            const older = await this.readAdjacent(page, { after: page.next });
+            const until = this.digest.skipTo?.(page.records);
+            const older = await this.readAdjacent(page, until === undefined ? { after: page.next } : { until });
             if (older === undefined) {
                 return undefined;
             }
@@ -81,10 +84,11 @@ export class HistoryFeed {
     /** Returns undefined if the loaded records are no longer valid, so that the list must start again. */
     private async readAdjacent(
         loaded: HistoryPage,
-        query: { since: number } | { after: string },
+        query: { since: number } | { after: string } | { until: number },
     ): Promise<HistoryPage | undefined> {
         try {
-            const adjacent = await this.read(withQuery(this.path, query));
+            const path = 'until' in query ? this.path.replace(/\buntil=[^&]*&?/, '') : this.path;
+            const adjacent = await this.read(withQuery(path, query));
             return adjacent.permissions === loaded.permissions ? adjacent : undefined;
         } catch (error) {
             // The journal no longer has that index, or the cluster was replaced and has not reached it.

@@ -28,6 +28,8 @@ export interface HistoryRecord {
         readonly Address: string;
         /** The agent that received the request. */
         readonly Node?: string;
+        /** The text of `kv sync -message`. */
+        readonly Message?: string;
     };
     /** Both are null if the values were erased. */
     readonly Before: Version | null;
@@ -36,6 +38,10 @@ export interface HistoryRecord {
     readonly Repeats?: number;
     readonly RepeatsSince?: string;
 }
+
+/** Whether a record is part of a `kv sync`, or of the rollback that the command made of it. */
+export const isOfSync = ({ Kind, Author }: HistoryRecord) =>
+    Kind === 'key' && (Author.Cause === 'sync' || (Author.Cause === 'rollback' && Boolean(Author.Message)));
 
 /** Selects objects. */
 export interface Selection {

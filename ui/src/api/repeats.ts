@@ -1,4 +1,4 @@
-import type { HistoryRecord } from './history';
+import { type HistoryRecord, isOfSync } from './history';
 
 /**
  * Collapses repeated changes. A series is a run of records with the same object, operation and author. Servers collapse
@@ -25,7 +25,7 @@ export function seriesIn(records: readonly HistoryRecord[]): readonly (readonly 
     const open = new Map<string, HistoryRecord[]>();
     for (const record of records) {
         const key = seriesKey(record);
-        const series = record.Kind === 'restore' ? undefined : open.get(key);
+        const series = record.Kind === 'restore' || isOfSync(record) ? undefined : open.get(key);
         const last = series?.at(-1);
         if (series && last && Date.parse(firstTimeOf(last)) - Date.parse(record.Time) <= MAX_GAP_MS) {
             series.push(record);

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { withQuery } from '../../api/client';
 import { useCauses } from '../../api/explain';
 import type { Instance as Registered } from '../../api/records';
+import { useReports } from '../../api/reports';
 import { FactRow } from '../../part/FactRow';
 import { Page } from '../../part/Page';
 import { Pairs } from '../../part/Pairs';
@@ -17,6 +18,7 @@ import { placeOf } from '../../text/place';
 import { quote } from '../../text/serverFilter';
 import { ExposedPaths, Upstreams } from '../mesh/ProxyConfig';
 import { NotFound } from '../NotFound';
+import { InstanceReports, ReportStatus } from '../reports/InstanceReports';
 import { ClusterOwned } from './Badges';
 import { Checks } from './Checks';
 import { InstanceAddress } from './InstanceAddress';
@@ -47,6 +49,7 @@ export function Instance(): JSX.Element {
     const row = found && instanceRow(found);
     const failing = (found?.Checks ?? []).filter((check) => check.Status !== 'passing');
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, node, id }), failing);
+    const reports = useReports({ node, 'service-id': id }, dc);
     if (!TABS.includes(current)) {
         return <NotFound />;
     }
@@ -58,6 +61,7 @@ export function Instance(): JSX.Element {
                 row && (
                     <>
                         <Status health={error ? 'unknown' : combinedHealth(row)} />
+                        <ReportStatus reports={reports} />
                         {isAgentless(node) && <ClusterOwned />}
                     </>
                 )
@@ -93,6 +97,7 @@ export function Instance(): JSX.Element {
                             ['Tags', row.tags.length > 0 && <Tags tags={row.tags} room={60} />],
                         ]}
                     />
+                    <InstanceReports reports={reports} />
                     <Tabs
                         base={pathOf('services', service, 'instances', node, id)}
                         current={current}

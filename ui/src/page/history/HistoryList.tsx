@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { withQuery } from '../../api/client';
-import { HISTORY, type HistoryRecord, type Selection } from '../../api/history';
+import { HISTORY, type HistoryRecord, isOfSync, type Selection } from '../../api/history';
 import { collapseRepeats } from '../../api/repeats';
 import { useHistory } from '../../api/useHistory';
 import { FormError } from '../../part/FormError';
@@ -9,14 +9,18 @@ import { Empty, Loading, Problem } from '../../part/Problem';
 import { Choice } from '../../part/Search';
 import { useSubmit } from '../../part/useSubmit';
 import { useDatacenter, useParameter } from '../../route/router';
+import { useSession } from '../../session/useSession';
 import { settings } from '../../settings';
 import { groupBy } from '../../text/groups';
 import { rowKeyOf } from './describe';
 import { digestOf } from './digest';
 import { type Entry, foldChecks } from './foldChecks';
 import './HistoryList.css';
+import { AuthorHint } from './RecordLine';
 import { RecordRow, type RollbackTarget } from './RecordRow';
 import { RollbackDialog } from './RollbackDialog';
+import { SyncRow } from './SyncRow';
+import { foldSyncs, LISTED_KEYS } from './syncs';
 
 interface HistoryListProps {
     readonly selection: Selection;
@@ -54,16 +58,23 @@ export function HistoryList(props: HistoryListProps): JSX.Element {
         limit: filter === '' ? undefined : FILTERED_PAGE_SIZE,
         dc,
     });
-    const digest = useMemo(() => digestOf(filter, collapses, WANTED_ROWS), [filter, collapses]);
+    const own = useSession()?.accessor;
+    const digest = useMemo(() => digestOf(filter, collapses, WANTED_ROWS, { own }), [filter, collapses, own]);
     const { value, error, loadOlder } = useHistory(path, until === undefined, undefined, digest);
     const [rollback, setRollback] = useState<RollbackTarget | undefined>(undefined);
     const paging = useSubmit();
     const inRange = useMemo(() => value?.records.filter(({ Time }) => Date.parse(Time) >= since), [value, since]);
     const shown = useMemo(() => (inRange && collapses ? collapseRepeats(inRange) : inRange), [inRange, collapses]);
+    const hasOlder = value?.next !== undefined && inRange?.length === value.records.length;
     // The same element for the same record lets Preact skip the rows that an update leaves unchanged.
     // biome-ignore lint/correctness/useExhaustiveDependencies: the elements depend on the folder
     const rows = useMemo(() => new WeakMap<HistoryRecord, JSX.Element>(), [folder]);
     const rowOf = ({ record, folded }: Entry) => {
+        if (isOfSync(record) && folded.length > 0) {
+            const isPartial = folded.length + 1 >= LISTED_KEYS || (hasOlder && shown?.at(-1)?.Index === record.Index);
+            const row = { record, folded, folder, isPartial, onRollBack: setRollback };
+            return <SyncRow key={record.Index} {...row} />;
+        }
         const cached = rows.get(record);
         const row =
             cached && cached.props.folded.length === folded.length ? (
@@ -81,7 +92,6 @@ export function HistoryList(props: HistoryListProps): JSX.Element {
         return row;
     };
     const days = groupBy(shown ?? [], ({ Time }) => DAY.format(new Date(Time)));
-    const hasOlder = value?.next !== undefined && inRange?.length === value.records.length;
     return (
         <div class="history stack">
             {error &&
@@ -99,11 +109,12 @@ export function HistoryList(props: HistoryListProps): JSX.Element {
                     {settings.aclsEnabled && ' and objects that your token cannot read'}.
                 </Empty>
             )}
+            <AuthorHint records={shown ?? []} />
             {[...days].map(([day, records]) => (
                 <section key={day}>
                     <h2 class="history-day soft">{day}</h2>
                     <ol class="card" aria-label={`History of ${day}`}>
-                        {foldChecks(records).map(rowOf)}
+                        {(collapses ? foldSyncs(foldChecks(records)) : foldChecks(records)).map(rowOf)}
                     </ol>
                 </section>
             ))}

@@ -2,15 +2,15 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { HistoryRecord, Selection, Version } from '../../api/history';
 import { Action } from '../../part/Action';
-import { Icon } from '../../part/Icon';
 import { Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
 import { Link } from '../../route/router';
 import { toRollBack } from '../../session/permissions';
 import { counted } from '../../text/numbers';
 import { errorOf } from '../../text/output';
-import { actionOf, authorOf, field, healthOfVersion, keyOf, labelOf, subjectOf } from './describe';
+import { actionOf, field, healthOfVersion, keyOf, labelOf, subjectOf } from './describe';
 import { RecordDiff } from './RecordDiff';
+import { Message, RecordLine } from './RecordLine';
 import { RepeatCount } from './RepeatCount';
 
 /** A request to restore the selected objects to their state before a record. */
@@ -19,63 +19,47 @@ export interface RollbackTarget {
     readonly record: HistoryRecord;
 }
 
-interface RecordRowProps {
+export interface RecordRowProps {
     readonly record: HistoryRecord;
-    /** Check records that belong to this one. */
+    /** Records that share this row. */
     readonly folded?: readonly HistoryRecord[];
     /** A folder that can be rolled back as a whole. */
     readonly folder: string | undefined;
+    /** Set within the row of a sync, which already shows the message. */
+    readonly isNested?: boolean;
     readonly onRollBack: (target: RollbackTarget) => void;
 }
 
-const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
-
 /** One record. Expands to show its diff and the rollback buttons. */
-export function RecordRow({ record, folded = [], folder, onRollBack }: RecordRowProps): JSX.Element {
+export function RecordRow({ record, folded = [], folder, isNested, onRollBack }: RecordRowProps): JSX.Element {
     const [isOpen, setOpen] = useState(false);
     const [isUnfolded, setUnfolded] = useState(false);
-    const { Kind: kind, Name, Time, Index, Author } = record;
+    const { Kind: kind, Name, Index, Author } = record;
 
     const hasDiff = kind !== 'leader' && kind !== 'restore';
     return (
         <li class="history-record">
-            <div class="history-line">
-                <time class="soft" dateTime={Time} title={Time}>
-                    {CLOCK.format(new Date(Time))}
-                </time>
-                <span class={`tag history-kind-${kind}`}>{labelOf(record)}</span>
-                <div class="history-text">
-                    <Subject record={record} /> <Visible text={actionOf(record)} />
-                    <RepeatCount record={record} /> {kind === 'check' && <Transition record={record} />}
-                    {folded.length > 0 && (
-                        <button
-                            type="button"
-                            class="history-fold"
-                            aria-expanded={isUnfolded}
-                            onClick={() => setUnfolded(!isUnfolded)}
-                        >
-                            {kind === 'check'
-                                ? `and ${counted(folded.length, 'more check')}`
-                                : `with ${counted(folded.length, 'check')}`}
-                        </button>
-                    )}
-                </div>
-                <span class="history-author soft">
-                    <Visible text={authorOf(record)} />
-                </span>
-                {hasDiff && (
+            <RecordLine
+                record={record}
+                label={labelOf(record)}
+                toggle={hasDiff ? { name: 'Diff', isOpen, onToggle: () => setOpen(!isOpen) } : undefined}
+            >
+                <Subject record={record} /> <Visible text={actionOf(record)} />
+                <RepeatCount record={record} /> {kind === 'check' && <Transition record={record} />}
+                {folded.length > 0 && (
                     <button
                         type="button"
-                        class="button bare small"
-                        aria-label="Diff"
-                        title="Diff"
-                        aria-expanded={isOpen}
-                        onClick={() => setOpen(!isOpen)}
+                        class="history-fold"
+                        aria-expanded={isUnfolded}
+                        onClick={() => setUnfolded(!isUnfolded)}
                     >
-                        <Icon name={isOpen ? 'down' : 'right'} size={16} />
+                        {kind === 'check'
+                            ? `and ${counted(folded.length, 'more check')}`
+                            : `with ${counted(folded.length, 'check')}`}
                     </button>
                 )}
-            </div>
+                {!isNested && <Message record={record} />}
+            </RecordLine>
             {isOpen && (
                 <div class="history-detail">
                     <RecordDiff record={record} />

@@ -100,15 +100,25 @@ const CAUSES: Readonly<Record<string, string>> = {
     ttl: 'TTL expired',
     session: 'session ended',
     rollback: 'rollback',
+    sync: 'sync',
     cluster: 'cluster',
 };
 
 const ANONYMOUS = '00000000-0000-0000-0000-000000000002';
 
-/** The cause, token, address and node of a change, as far as they are known. */
-export function authorOf({ Author: { Cause, AccessorID, Description, Address, Node } }: HistoryRecord): string {
-    const token =
-        AccessorID === ANONYMOUS ? 'anonymous' : Description || (AccessorID && `token ${AccessorID.slice(0, 8)}`);
+export const AUTHOR_HINT =
+    'Other authors are shown by the start of their token’s accessor ID. To see their names, your token needs acl:read.';
+
+/** Whether the author is someone else, whose description and origin the servers have withheld. */
+export function hasHiddenAuthor({ Author }: HistoryRecord, own: string | undefined): boolean {
+    return !['', ANONYMOUS, own].includes(Author.AccessorID) && !(Author.Description || Author.Address || Author.Node);
+}
+
+/** The cause, token, address and node of a change, as far as they are known. `own` is the user's accessor ID. */
+export function authorOf({ Author }: HistoryRecord, own: string | undefined): string {
+    const { Cause, AccessorID, Description, Address, Node } = Author;
+    const unnamed = AccessorID && (AccessorID === own ? 'you' : `token ${AccessorID.slice(0, 8)}`);
+    const token = AccessorID === ANONYMOUS ? 'anonymous' : Description || unnamed;
     // A client on the agent's own machine is best described by the node's name.
     const isLocal = /^(127\..*|[0:]+:1|)$/.test(Address);
     const origin = Node ? (isLocal ? `on ${Node}` : `${Address} via ${Node}`) : Address;

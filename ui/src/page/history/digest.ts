@@ -3,24 +3,37 @@ import type { HistoryRecord } from '../../api/history';
 import { collapseRepeats, trimRepeats } from '../../api/repeats';
 import { filterOf, type Properties } from '../../text/match';
 import { authorOf, labelOf, subjectOf } from './describe';
+import { foldSyncs, indexBelowLongSync, LISTED_KEYS } from './syncs';
 
 /** The properties that a history filter searches. */
-const propertiesOf = (record: HistoryRecord): Properties => ({
+const propertiesOf = (record: HistoryRecord, own: string | undefined): Properties => ({
     name: [record.Name, subjectOf(record).name, record.ID],
     node: [record.Node],
     kind: [record.Kind, labelOf(record)],
-    author: [authorOf(record), record.Author.AccessorID, record.Author.Address],
+    author: [authorOf(record, own), record.Author.AccessorID, record.Author.Address],
+    message: [record.Author.Message ?? ''],
 });
 
-/** Keeps the records that match a filter and, if the list collapses, only a few of each series. Pure. */
-export function digestOf(filter: string, collapses: boolean, wantedRows: number): Digest {
+interface DigestOptions {
+    /** The accessor ID of the user's token. */
+    readonly own?: string | undefined;
+    /** How many records of a sync are enough. */
+    readonly listedKeys?: number;
+}
+
+/** Keeps the records that match a filter and, if the list collapses, only a few of each series or sync. Pure. */
+export function digestOf(filter: string, collapses: boolean, wantedRows: number, options: DigestOptions = {}): Digest {
+    const { own, listedKeys = LISTED_KEYS } = options;
     const matches = filterOf(filter);
     return {
         reduce: (records) => {
-            const kept = filter === '' ? records : records.filter((record) => matches(propertiesOf(record)));
+            const kept = filter === '' ? records : records.filter((record) => matches(propertiesOf(record, own)));
             return collapses ? trimRepeats(kept) : kept;
         },
-        rowsIn: (records) => (collapses ? collapseRepeats(records) : records).length,
+        rowsIn: (records) =>
+            (collapses ? foldSyncs(collapseRepeats(records).map((record) => ({ record, folded: [] }))) : records)
+                .length,
         wantedRows,
+        skipTo: (records) => (collapses && filter === '' ? indexBelowLongSync(records, listedKeys) : undefined),
     };
 }

@@ -11,7 +11,7 @@ export interface TimelineFilter {
     readonly rest: string;
 }
 
-const PROPERTIES = ['name', 'node', 'kind', 'author'];
+const PROPERTIES = ['name', 'node', 'kind', 'author', 'message'];
 
 /** Finds the terms that servers can look up: `node:NAME`, and the plain words, which together are a name prefix. */
 export function parseFilter(text: string): TimelineFilter {

@@ -1,40 +1,51 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { CodeEditor } from '../../part/code/CodeEditor';
 import { goTo } from '../../part/code/goTo';
 import { Hex } from '../../part/code/Hex';
 import { MAX_HIGHLIGHTED } from '../../part/code/painter';
+import { underline } from '../../part/code/underline';
 import { Icon } from '../../part/Icon';
 import { attempt } from '../../part/notices';
 import { sizeText } from '../../text/bytes';
 import { contentOf, hasMixedLineEnds } from '../../text/content';
-import { findJsonError, formatJson, type JsonError } from '../../text/json';
+import { findJsonError, formatJson } from '../../text/json';
 import type { Format } from '../../text/languages';
 import './DraftEditor.css';
 import { FormatChoice } from './FormatChoice';
+import { rangeOf } from './syntaxProblems';
 import type { Draft } from './useDraft';
+import type { SyntaxCheck } from './useSyntaxCheck';
 
 interface DraftEditorProps {
     readonly draft: Draft;
     readonly format: Format;
+    readonly syntax: SyntaxCheck;
     readonly onFormat: (format: Format) => void;
     readonly takesFocus?: boolean;
 }
 
 /** The value editor with its format selector, flags field and file upload. */
-export function DraftEditor({ draft, format, onFormat, takesFocus = true }: DraftEditorProps): JSX.Element {
+export function DraftEditor({ draft, format, syntax, onFormat, takesFocus = true }: DraftEditorProps): JSX.Element {
     const { text, content, flags, setText, setFlags, setContent } = draft;
-    const error = useJsonError(format === 'json' ? text : undefined);
+    const { problem, isCurrent } = syntax;
+    const element = useRef<HTMLDivElement>(null);
+    useEffect(() => {
+        const lines = element.current?.querySelector('.code-lines');
+        return lines && problem && isCurrent && text !== undefined && text.length <= MAX_HIGHLIGHTED
+            ? underline(lines, text, [rangeOf(text, problem)])
+            : undefined;
+    }, [text, problem, isCurrent]);
     return (
-        <div class="draft card">
+        <div ref={element} class="draft card">
             <div class="draft-bar row">
                 {text !== undefined && <FormatChoice format={format} onChoose={onFormat} />}
                 {format === 'json' && text !== undefined && (
                     <button
                         type="button"
                         class="button bare"
-                        disabled={error !== undefined || text.trim() === ''}
-                        onClick={() => setText(formatJson(text))}
+                        disabled={problem !== undefined || text.trim() === ''}
+                        onClick={() => findJsonError(text) || setText(formatJson(text))}
                     >
                         Format
                     </button>
@@ -57,9 +68,9 @@ export function DraftEditor({ draft, format, onFormat, takesFocus = true }: Draf
                 <CodeEditor label="Value" text={text} format={format} onChange={setText} autoFocus={takesFocus} />
             )}
             <footer class="draft-foot row soft">
-                {error && (
-                    <button type="button" class="draft-error" onClick={() => goTo(error.line, error.column)}>
-                        Line {error.line}, column {error.column}: {error.text}
+                {problem && (
+                    <button type="button" class="draft-error text" onClick={() => goTo(problem.line, problem.column)}>
+                        Line {problem.line}, column {problem.column}: {problem.text}
                     </button>
                 )}
                 {text !== undefined && text.length > MAX_HIGHLIGHTED && (
@@ -78,19 +89,6 @@ export function DraftEditor({ draft, format, onFormat, takesFocus = true }: Draf
             </footer>
         </div>
     );
-}
-
-/** The debounce delay before validation, in milliseconds. */
-const DEBOUNCE_MS = 250;
-
-function useJsonError(text: string | undefined): JsonError | undefined {
-    const [error, setError] = useState<JsonError | undefined>(undefined);
-    useEffect(() => {
-        const check = () => setError(text === undefined || text.trim() === '' ? undefined : findJsonError(text));
-        const timer = setTimeout(check, DEBOUNCE_MS);
-        return () => clearTimeout(timer);
-    }, [text]);
-    return text === undefined ? undefined : error;
 }
 
 function FileButton({ onFile }: { onFile: (bytes: Uint8Array<ArrayBuffer>) => void }): JSX.Element {

@@ -1,27 +1,30 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import type { ApiError } from '../../api/client';
 import { changeKey } from '../../api/keyChanges';
 import { readKeys } from '../../api/keys';
 import type { KeyPair } from '../../api/records';
 import { Action } from '../../part/Action';
-import { attempt, notify } from '../../part/notices';
+import { notify, notifyError } from '../../part/notices';
 import { Page } from '../../part/Page';
 import { useUnsaved } from '../../part/useUnsaved';
 import { folderOf, valuePath } from '../../route/address';
 import { Link, useDatacenter, useNavigate } from '../../route/router';
 import { toWrite } from '../../session/permissions';
 import { toBase64 } from '../../text/bytes';
+import { KeyReports } from '../reports/KeyReports';
 import { ConcurrentChange } from './ConcurrentChange';
 import { Crumbs } from './Crumbs';
 import { DraftEditor } from './DraftEditor';
-import { jsonErrorIn } from './jsonErrorIn';
 import { Lock } from './Lock';
 import { Merge } from './Merge';
+import { isRejection, Rejection } from './Rejection';
 import { Review } from './Review';
 import { TimeLeft } from './TimeLeft';
 import { useDraft } from './useDraft';
 import { useFormat } from './useFormat';
 import { useSaveKey } from './useSaveKey';
+import { useSyntaxCheck } from './useSyntaxCheck';
 
 interface KeyEditorProps {
     readonly name: string;
@@ -38,8 +41,11 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
     const draft = useDraft(stored);
     const { base, before, flags, isChanged, resetTo } = draft;
     const [format, chooseFormat] = useFormat(name, before.text ?? '');
+    const syntax = useSyntaxCheck(name, format, draft);
     const [step, setStep] = useState<'edit' | 'review' | 'merge' | 'merged'>('edit');
     const [isSaving, setSaving] = useState(false);
+    const [rejection, setRejection] = useState<ApiError | undefined>(undefined);
+    const [hasSaved, setHasSaved] = useState(false);
     const release = useUnsaved(isChanged);
     // A new version that arrives while saving is our own write.
     const theirs = isSaving ? undefined : draft.theirs;
@@ -48,38 +54,53 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
         if (theirs) {
             setStep('merge');
         } else if (isChanged || isDeleted) {
+            void syntax.verify();
             setStep('review');
         } else {
             notify('No changes to save.');
         }
     };
-    const save = async (staysHere: boolean) => {
+    const write = async (staysHere: boolean) => {
         const value = toBase64(draft.bytes());
         const index = isDeleted ? 0 : (base?.ModifyIndex ?? 0);
         setSaving(true);
-        const isSaved = await attempt(async () => {
+        setRejection(undefined);
+        try {
             await changeKey({ write: { key: name, value, flags, index } }, datacenter);
             const pair = (await readKeys([name], datacenter)).get(name);
             // If someone else has already written again, keep the draft so that both versions are shown.
             if (pair !== undefined && (pair.Value ?? '') === value) {
                 resetTo(pair);
             }
-        }, 'Saved.');
+            notify('Saved.');
+            setHasSaved(staysHere);
+            if (!staysHere) {
+                release();
+                go(valuePath(name));
+            }
+        } catch (error) {
+            isRejection(error) ? setRejection(error) : notifyError(error);
+        }
         setSaving(false);
         setStep('edit');
-        if (isSaved && !staysHere) {
-            release();
-            go(valuePath(name));
+    };
+    const save = async (staysHere: boolean) => {
+        setSaving(true);
+        if (await syntax.verify()) {
+            setSaving(false);
+            setStep('review');
+        } else {
+            await write(staysHere);
         }
     };
     const needs = toWrite('key', name);
-    useSaveKey(needs, () => (step === 'review' && !jsonErrorIn(format, draft.text) ? void save(true) : review()));
+    useSaveKey(needs, () => isSaving || (step === 'review' ? void save(true) : review()));
 
     // “Merge and save” has to wait for the render in which the draft holds the merged text.
     // biome-ignore lint/correctness/useExhaustiveDependencies: runs once on entering the step
     useEffect(() => {
         if (step === 'merged') {
-            jsonErrorIn(format, draft.text) ? setStep('review') : void save(false);
+            void save(false);
         }
     }, [step]);
     return (
@@ -110,13 +131,19 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
                     This key expires in <TimeLeft until={expires} />. Saving removes its TTL.
                 </p>
             )}
-            <DraftEditor draft={draft} format={format} onFormat={chooseFormat} />
+            {hasSaved && !isDeleted && (
+                <KeyReports pair={base && base.ModifyIndex > stored.ModifyIndex ? base : stored} />
+            )}
+            {rejection && <Rejection error={rejection} />}
+            <DraftEditor draft={draft} format={format} syntax={syntax} onFormat={chooseFormat} />
             {step === 'review' && (
                 <Review
                     draft={draft}
                     format={format}
+                    problem={syntax.isCurrent ? syntax.problem : undefined}
                     isSaving={isSaving}
                     onSave={save}
+                    onSaveInvalid={() => void write(false)}
                     onClose={() => setStep('edit')}
                 />
             )}

@@ -17,6 +17,7 @@ import { download, fileName } from './download';
 import './KeyPanel.css';
 import { Tabs } from '../../part/Tabs';
 import { KeyHistory } from '../history/ObjectHistory';
+import { KeyReports } from '../reports/KeyReports';
 import { Lock } from './Lock';
 import { removeKey } from './removal';
 import { TimeLeft } from './TimeLeft';
@@ -128,6 +129,7 @@ function Panel({ pair, expires, onTransfer }: PanelProps): JSX.Element {
                 )}
             </dl>
             {session && <Lock id={session} name={key} />}
+            <KeyReports pair={pair} />
             <Tabs
                 label="Key views"
                 base=""

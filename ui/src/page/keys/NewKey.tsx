@@ -4,7 +4,7 @@ import { ApiError } from '../../api/client';
 import { changeKey } from '../../api/keyChanges';
 import { Action } from '../../part/Action';
 import { confirm } from '../../part/dialogs';
-import { attempt } from '../../part/notices';
+import { notify, notifyError } from '../../part/notices';
 import { Page } from '../../part/Page';
 import { useUnsaved } from '../../part/useUnsaved';
 import { keyPath, valuePath } from '../../route/address';
@@ -14,10 +14,11 @@ import { toBase64 } from '../../text/bytes';
 import { visible } from '../../text/visible';
 import { Crumbs } from './Crumbs';
 import { DraftEditor } from './DraftEditor';
-import { jsonErrorIn } from './jsonErrorIn';
+import { isRejection, Rejection } from './Rejection';
 import { useDraft } from './useDraft';
 import { useFormat } from './useFormat';
 import { useSaveKey } from './useSaveKey';
+import { useSyntaxCheck } from './useSyntaxCheck';
 
 /** Creates a key in a folder. A name that ends with a slash creates a folder. */
 export function NewKey({ folder }: { folder: string }): JSX.Element {
@@ -26,6 +27,8 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
     const [name, setName] = useState(folder);
     const draft = useDraft(undefined);
     const [format, chooseFormat] = useFormat(name, draft.text ?? '');
+    const syntax = useSyntaxCheck(name, format, draft);
+    const [rejection, setRejection] = useState<ApiError | undefined>(undefined);
     const release = useUnsaved(draft.isChanged || name !== folder);
     const isFolder = name.endsWith('/');
     const field = useRef<HTMLInputElement>(null);
@@ -36,31 +39,32 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
             field.current?.focus();
             return;
         }
-        const error = isFolder ? undefined : jsonErrorIn(format, draft.text);
+        const problem = isFolder ? undefined : await syntax.verify();
         if (
-            error &&
+            problem &&
             !(await confirm({
-                title: 'Invalid JSON',
-                text: `Line ${error.line}, column ${error.column}: ${error.text}`,
-                action: 'Save invalid JSON',
+                title: `Invalid ${problem.format}`,
+                text: `Line ${problem.line}, column ${problem.column}: ${problem.text}`,
+                action: `Save invalid ${problem.format}`,
                 danger: true,
             }))
         ) {
             return;
         }
         const write = { key: name, value: toBase64(draft.bytes()), flags: draft.flags, index: 0 };
-        const create = async () => {
-            try {
-                await changeKey({ write }, datacenter);
-            } catch (error) {
-                throw error instanceof ApiError && error.status === 409
-                    ? new Error(`${visible(name)} already exists. Open the key to edit it.`)
-                    : error;
-            }
-        };
-        if (await attempt(create, `Created ${visible(name)}.`)) {
+        setRejection(undefined);
+        try {
+            await changeKey({ write }, datacenter);
+            notify(`Created ${visible(name)}.`);
             release();
             go(isFolder ? keyPath({ action: 'folder', key: name }) : valuePath(name));
+        } catch (error) {
+            if (isRejection(error)) {
+                setRejection(error);
+            } else {
+                const exists = error instanceof ApiError && error.status === 409;
+                notifyError(exists ? new Error(`${visible(name)} already exists. Open the key to edit it.`) : error);
+            }
         }
     };
     const needs = name === folder ? toWriteAny('key') : toWrite('key', name);
@@ -94,8 +98,9 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
                     Use slashes to separate folders. A name that ends with a slash creates an empty folder.
                 </span>
             </label>
+            {rejection && <Rejection error={rejection} />}
             {!(isFolder && name !== folder) && (
-                <DraftEditor draft={draft} format={format} onFormat={chooseFormat} takesFocus={false} />
+                <DraftEditor draft={draft} format={format} syntax={syntax} onFormat={chooseFormat} takesFocus={false} />
             )}
         </Page>
     );

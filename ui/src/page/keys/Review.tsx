@@ -1,29 +1,38 @@
 import type { JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { SyntaxProblem } from '../../api/syntax';
 import { DiffView } from '../../part/code/DiffView';
 import { Dialog } from '../../part/dialogs';
 import { sizeText, textOf } from '../../text/bytes';
 import type { Format } from '../../text/languages';
-import { jsonErrorIn } from './jsonErrorIn';
+import { problemText } from './syntaxProblems';
 import type { Draft } from './useDraft';
 
 interface ReviewProps {
     readonly draft: Draft;
     readonly format: Format;
+    /** May arrive after the dialog has opened. */
+    readonly problem: SyntaxProblem | undefined;
     readonly isSaving: boolean;
     readonly onSave: (staysHere: boolean) => void;
+    readonly onSaveInvalid: () => void;
     readonly onClose: () => void;
 }
 
 /** Previews the changes before saving. */
-export function Review({ draft, format, isSaving, onSave, onClose }: ReviewProps): JSX.Element {
+export function Review({ draft, format, problem, isSaving, onSave, onSaveInvalid, onClose }: ReviewProps): JSX.Element {
     const { base, before, bytes } = draft;
     // The draft cannot change while this dialog is open.
     // biome-ignore lint/correctness/useExhaustiveDependencies: see above
     const after = useMemo(bytes, []);
     const [old, next] = useMemo(() => [textOf(before.original), textOf(after)], [before, after]);
     const oldFlags = String(base?.Flags ?? 0);
-    const error = useMemo(() => jsonErrorIn(format, next), [format, next]);
+    const back = useRef<HTMLButtonElement>(null);
+    useLayoutEffect(() => {
+        if (problem) {
+            back.current?.focus();
+        }
+    }, [problem]);
     return (
         <Dialog title="Review changes" onClose={onClose} wide>
             {draft.flags !== oldFlags && (
@@ -43,18 +52,18 @@ export function Review({ draft, format, isSaving, onSave, onClose }: ReviewProps
                     <DiffView before={old} after={next} format={format} names={['Stored', 'Yours']} />
                 </div>
             )}
-            {error && (
-                <p class="review-error">
-                    Invalid JSON at line {error.line}, column {error.column}: {error.text}
+            {problem && (
+                <p class="review-error text" role="alert">
+                    {problemText(problem)}
                 </p>
             )}
             <footer class="row dialog-foot">
-                {error ? (
+                {problem ? (
                     <>
-                        <button type="button" class="button danger" disabled={isSaving} onClick={() => onSave(false)}>
-                            Save invalid JSON
+                        <button type="button" class="button danger" disabled={isSaving} onClick={onSaveInvalid}>
+                            Save invalid {problem.format}
                         </button>
-                        <button type="button" class="button main" data-focus onClick={onClose}>
+                        <button ref={back} type="button" class="button main" data-focus onClick={onClose}>
                             Back to editing
                         </button>
                     </>

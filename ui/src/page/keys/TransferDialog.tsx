@@ -4,6 +4,7 @@ import { Dialog } from '../../part/dialogs';
 import { notify } from '../../part/notices';
 import { type DesiredKey, stepsFor } from '../../text/keyTransactions';
 import { ComparisonView } from './ComparisonView';
+import { InvalidValues } from './InvalidValues';
 import './TransferDialog.css';
 import { changesOf, useTransfer } from './useTransfer';
 
@@ -21,6 +22,7 @@ interface TransferDialogProps {
 export function TransferDialog({ title, verbs, read, onClose, onDone }: TransferDialogProps): JSX.Element {
     const [transfer, { write, again, stop }] = useTransfer(read);
     const [overwrites, setOverwrites] = useState(false);
+    const [acceptsInvalid, setAcceptsInvalid] = useState(false);
     const [verb, past] = verbs;
     const isDone = transfer.state === 'done';
     const main = useRef<HTMLButtonElement>(null);
@@ -38,11 +40,19 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
         }
     }, [isDone]);
     const changes = transfer.state === 'compared' ? changesOf(transfer.comparison, overwrites) : [];
+    const written = new Set(changes.map((change) => change.write?.key));
+    const problems = transfer.state === 'compared' ? [...transfer.problems].filter(([key]) => written.has(key)) : [];
     const locks = changes.filter(({ remove }) => remove?.isLocked).length;
     const requests = stepsFor(changes).length;
     return (
         <Dialog title={title} onClose={onClose} wide>
             {transfer.state === 'reading' && <p role="status">Loading…</p>}
+            {transfer.state === 'checking' && (
+                <label class="field">
+                    <span role="status">Checking syntax…</span>
+                    <progress value={transfer.done} max={transfer.of} />
+                </label>
+            )}
             {transfer.state === 'compared' && (
                 <>
                     <ComparisonView
@@ -50,6 +60,9 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
                         overwrites={overwrites}
                         onOverwrite={setOverwrites}
                     />
+                    {problems.length > 0 && (
+                        <InvalidValues problems={problems} isAccepted={acceptsInvalid} onAccept={setAcceptsInvalid} />
+                    )}
                     {locks > 0 && (
                         <p class="transfer-reason">
                             {count(locks)} {locks === 1 ? 'is' : 'are'} locked. Locks do not move with keys, so their
@@ -91,7 +104,7 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
                         ref={main}
                         type="button"
                         class="button main"
-                        disabled={changes.length === 0}
+                        disabled={changes.length === 0 || (problems.length > 0 && !acceptsInvalid)}
                         onClick={() => write(overwrites)}
                     >
                         {verb} {count(changes.length)}

@@ -1,12 +1,19 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { applyStep } from '../../api/keyChanges';
 import { readKeys } from '../../api/keys';
+import { checkSyntax, type SyntaxProblem } from '../../api/syntax';
 import { useDatacenter } from '../../route/router';
 import { type Change, type Comparison, compare, type DesiredKey, stepsFor } from '../../text/keyTransactions';
+import { problemsIn } from './syntaxProblems';
 
 export type Transfer =
     | { readonly state: 'reading' }
-    | { readonly state: 'compared'; readonly comparison: Comparison }
+    | { readonly state: 'checking'; readonly done: number; readonly of: number }
+    | {
+          readonly state: 'compared';
+          readonly comparison: Comparison;
+          readonly problems: ReadonlyMap<string, SyntaxProblem>;
+      }
     | { readonly state: 'writing'; readonly done: number; readonly of: number }
     | { readonly state: 'stopped'; readonly done: number; readonly of: number; readonly reason: string }
     | { readonly state: 'done'; readonly done: number };
@@ -19,7 +26,10 @@ interface Actions {
     readonly stop: () => void;
 }
 
-/** Compares the desired keys with the stored ones and writes them. Can resume after a partial failure. */
+/**
+ * Compares the desired keys with the stored ones, checks their syntax and writes them. Can resume after a partial
+ * failure.
+ */
 export function useTransfer(read: () => Promise<readonly DesiredKey[]>): [Transfer, Actions] {
     const datacenter = useDatacenter();
     const [transfer, setTransfer] = useState<Transfer>({ state: 'reading' });
@@ -27,6 +37,7 @@ export function useTransfer(read: () => Promise<readonly DesiredKey[]>): [Transf
     const source = useRef(read);
 
     const again = useCallback(async () => {
+        isStopped.current = false;
         setTransfer({ state: 'reading' });
         try {
             const desiredKeys = await source.current();
@@ -34,7 +45,13 @@ export function useTransfer(read: () => Promise<readonly DesiredKey[]>): [Transf
                 desiredKeys.map(({ key }) => key),
                 datacenter,
             );
-            setTransfer({ state: 'compared', comparison: compare(desiredKeys, existing) });
+            const comparison = compare(desiredKeys, existing);
+            const problems = await problemsIn(
+                changesOf(comparison, true),
+                async (key, value) => (isStopped.current ? 'unavailable' : checkSyntax(key, value)),
+                (done, of) => setTransfer({ state: 'checking', done, of }),
+            );
+            setTransfer({ state: 'compared', comparison, problems });
         } catch (error) {
             setTransfer({ state: 'stopped', done: 0, of: 0, reason: (error as Error).message });
         }

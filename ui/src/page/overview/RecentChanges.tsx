@@ -6,21 +6,26 @@ import { useHistory } from '../../api/useHistory';
 import { useNow } from '../../part/useNow';
 import { Visible } from '../../part/Visible';
 import { Link, useDatacenter } from '../../route/router';
+import { useSession } from '../../session/useSession';
 import { clockTime, lengthOf } from '../../text/time';
 import { actionOf, authorOf, labelOf, rowKeyOf } from '../history/describe';
 import { digestOf } from '../history/digest';
+import { AuthorHint, Message } from '../history/RecordLine';
 import { Subject } from '../history/RecordRow';
 import { RepeatCount } from '../history/RepeatCount';
+import { foldSyncs, syncText } from '../history/syncs';
 
 const SHOWN = 5;
 const POLL_SECONDS = 5;
-const DIGEST = digestOf('', true, SHOWN);
+const PAGE_SIZE = SHOWN * 4;
+const DIGEST = digestOf('', true, SHOWN, { listedKeys: PAGE_SIZE });
 
 /** The latest changes that the token can read. Shows nothing if there are none, or if history is unavailable. */
 export function RecentChanges(): JSX.Element | null {
     const now = useNow();
+    const own = useSession()?.accessor;
     const { value } = useHistory(
-        withQuery(HISTORY, { kind: CHANGES, limit: SHOWN * 4, collapse: true, dc: useDatacenter() }),
+        withQuery(HISTORY, { kind: CHANGES, limit: PAGE_SIZE, collapse: true, dc: useDatacenter() }),
         true,
         POLL_SECONDS,
         DIGEST,
@@ -28,6 +33,8 @@ export function RecentChanges(): JSX.Element | null {
     if (!value?.records.length) {
         return null;
     }
+    const rows = foldSyncs(collapseRepeats(value.records).map((record) => ({ record, folded: [] }))).slice(0, SHOWN);
+    const cutAt = value.next === undefined ? undefined : value.records.at(-1)?.Index;
     return (
         <section class="overview-history">
             <div class="row">
@@ -37,27 +44,40 @@ export function RecentChanges(): JSX.Element | null {
                 </Link>
             </div>
             <ul class="overview-list card" aria-label="Recent changes">
-                {collapseRepeats(value.records)
-                    .slice(0, SHOWN)
-                    .map((record) => (
-                        <li key={rowKeyOf(record)}>
-                            <div class="row">
-                                <span class="tag">{labelOf(record)}</span>
-                                <span class="history-text text">
-                                    <Subject record={record} /> <Visible text={actionOf(record)} />
-                                    <RepeatCount record={record} />
-                                </span>
-                                <p class="soft text push" title={clockTime(record.Time)}>
-                                    <Visible
-                                        text={[authorOf(record), `${lengthOf(now - Date.parse(record.Time))} ago`]
-                                            .filter(Boolean)
-                                            .join(' · ')}
-                                    />
-                                </p>
-                            </div>
-                        </li>
-                    ))}
+                {rows.map(({ record, folded }) => (
+                    <li key={rowKeyOf(record)}>
+                        <div class="row">
+                            <span class="tag">{folded.length > 0 ? 'Keys' : labelOf(record)}</span>
+                            <span class="history-text text">
+                                {folded.length > 0 ? (
+                                    <strong>
+                                        <Visible
+                                            text={syncText(
+                                                [record, ...folded],
+                                                folded.length + 1 >= PAGE_SIZE || record.Index === cutAt,
+                                            )}
+                                        />
+                                    </strong>
+                                ) : (
+                                    <>
+                                        <Subject record={record} /> <Visible text={actionOf(record)} />
+                                        <RepeatCount record={record} />
+                                    </>
+                                )}
+                            </span>
+                            <p class="soft text push" title={clockTime(record.Time)}>
+                                <Visible
+                                    text={[authorOf(record, own), `${lengthOf(now - Date.parse(record.Time))} ago`]
+                                        .filter(Boolean)
+                                        .join(' · ')}
+                                />
+                            </p>
+                        </div>
+                        <Message record={record} />
+                    </li>
+                ))}
             </ul>
+            <AuthorHint records={rows.map(({ record }) => record)} />
         </section>
     );
 }

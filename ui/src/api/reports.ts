@@ -1,0 +1,41 @@
+import { useEffect, useState } from 'preact/hooks';
+import { withQuery } from './client';
+import { usePolled } from './usePolled';
+
+/** What an instance has done with the keys under a prefix: /v1/praetor/config-reports. */
+export interface Report {
+    readonly Node: string;
+    readonly ServiceID: string;
+    readonly ServiceName: string;
+    readonly Prefix: string;
+    /** The index at which the instance read the prefix. */
+    readonly Index: number;
+    readonly Status: 'applied' | 'rejected' | 'restart-needed';
+    readonly Reason: string;
+    readonly Health: 'passing' | 'warning' | 'critical';
+    /** Whether a key under the prefix has changed since `Index`. */
+    readonly Pending: boolean;
+}
+
+export type ReportQuery = { readonly key: string } | { readonly node: string; readonly 'service-id': string };
+
+/** The pages that show reports already have two blocking queries, so this polls. */
+const POLL_SECONDS = 2;
+
+/** The statuses of an agent without the route, and of servers without the feature. */
+const UNAVAILABLE = [404, 501];
+
+const NONE: readonly Report[] = [];
+
+/** Follows the reports that cover a key, or those of an instance. There are none if they cannot be read. */
+export function useReports(query: ReportQuery, dc: string): readonly Report[] {
+    const path = withQuery('/v1/praetor/config-reports', { ...query, dc });
+    const [unavailable, setUnavailable] = useState<string | undefined>(undefined);
+    const { value, error } = usePolled<readonly Report[]>(unavailable === path ? undefined : path, POLL_SECONDS);
+    useEffect(() => {
+        if (error && UNAVAILABLE.includes(error.status)) {
+            setUnavailable(path);
+        }
+    }, [error, path]);
+    return value ?? NONE;
+}

@@ -1,0 +1,50 @@
+import { ApiError, read } from './client';
+import { pathOfKey } from './keyPaths';
+
+/** The agent's syntax check. It uses the same parsers as `kv sync` and key rules: /v1/praetor/kv-check. */
+
+export interface SyntaxProblem {
+    /** The name of the format, such as "YAML". */
+    readonly format: string;
+    /** The line and column are 1-based. The column counts code points. */
+    readonly line: number;
+    readonly column: number;
+    readonly text: string;
+}
+
+/** `skipped` concerns only this key. `unavailable` means that other keys cannot be checked either. */
+export type Verdict = SyntaxProblem | 'valid' | 'skipped' | 'unavailable';
+
+interface CheckResponse {
+    readonly Format: string;
+    readonly Valid: boolean;
+    readonly Line: number;
+    readonly Column: number;
+    readonly Reason: string;
+}
+
+const CHECKED = /\.(?:json|ya?ml|properties|hcl)$/i;
+
+/** Saving waits for the check, so it must not wait long. */
+const TIMEOUT_MS = 5_000;
+
+/** The statuses for a key that the token may not write, and for a value that is too large. */
+const SKIPPED = [403, 413];
+
+export const hasCheckedSyntax = (key: string) => CHECKED.test(key);
+
+/** Never fails, because a value can be saved without the check. Consul and earlier releases do not have it. */
+export async function checkSyntax(key: string, value: Uint8Array): Promise<Verdict> {
+    const path = hasCheckedSyntax(key) && pathOfKey(key)?.replace('/v1/kv/', '/v1/praetor/kv-check/');
+    if (!path) {
+        return 'skipped';
+    }
+    try {
+        const call = { method: 'POST', body: value, signal: AbortSignal.timeout(TIMEOUT_MS) } as const;
+        const { Format, Valid, Line, Column, Reason } = (await read<CheckResponse>(path, call)).value;
+        const format = Format === 'properties' ? Format : Format.toUpperCase();
+        return Valid ? 'valid' : { format, line: Line, column: Column, text: Reason };
+    } catch (error) {
+        return error instanceof ApiError && SKIPPED.includes(error.status) ? 'skipped' : 'unavailable';
+    }
+}

@@ -1,0 +1,64 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Report } from '../../api/reports';
+import { type State, Status } from '../../part/Status';
+import { Visible } from '../../part/Visible';
+import { count } from '../../text/numbers';
+import { LABELS, type Outcome, type ReportRow, summaryOf } from './outcomes';
+import './ReportList.css';
+
+interface ReportListProps {
+    readonly title: string;
+    readonly rows: readonly ReportRow[];
+    /** Names a row's instance or prefix. */
+    readonly subject: (report: Report) => JSX.Element;
+    /** Shown at the right of the heading. */
+    readonly action?: ComponentChildren;
+}
+
+const STATES: Readonly<Record<Outcome, State>> = {
+    rejected: 'critical',
+    'restart-needed': 'warning',
+    pending: 'unknown',
+    applied: 'passing',
+};
+
+/** Further rows appear on request, so that the list does not push the rest of the page out of view. */
+const FIRST_ROWS = 4;
+const MORE_ROWS = 100;
+
+/** Configuration reports with their reasons, under a summary. */
+export function ReportList({ title, rows, subject, action }: ReportListProps): JSX.Element {
+    const [shown, setShown] = useState(FIRST_ROWS);
+    return (
+        <section class={`reports card ${rows[0]?.outcome}`} aria-label={title}>
+            <header class="row">
+                <strong>{title}</strong>
+                <span class="soft" aria-live="polite">
+                    {summaryOf(rows)}
+                </span>
+                {action}
+            </header>
+            <ul>
+                {rows.slice(0, shown).map(({ report, outcome }) => (
+                    <li key={JSON.stringify([report.Node, report.ServiceID, report.Prefix])}>
+                        <Status health={STATES[outcome]} label={LABELS[outcome]} />
+                        <div>
+                            {subject(report)}
+                            {outcome !== 'pending' && report.Reason !== '' && (
+                                <p>
+                                    <Visible text={report.Reason} />
+                                </p>
+                            )}
+                        </div>
+                    </li>
+                ))}
+            </ul>
+            {rows.length > shown && (
+                <button type="button" class="button bare small" onClick={() => setShown(shown + MORE_ROWS)}>
+                    Show {count(Math.min(MORE_ROWS, rows.length - shown))} more
+                </button>
+            )}
+        </section>
+    );
+}
