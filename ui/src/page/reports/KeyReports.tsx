@@ -27,8 +27,13 @@ export function KeyReports({ pair: { Key: name, ModifyIndex } }: { pair: KeyPair
         ({ Index }) => Index === ModifyIndex,
     );
     const undo = record && (
-        <Action needs={toRollBack(record)} class="button small push" onClick={() => setRollback({ selection, record })}>
-            Undo last change
+        <Action
+            needs={toRollBack(record)}
+            class="button small push"
+            title="Undo the last change of this key"
+            onClick={() => setRollback({ selection, record })}
+        >
+            Undo
         </Action>
     );
     return (

@@ -32,11 +32,13 @@ export function ReportList({ title, rows, subject, action }: ReportListProps): J
     const [shown, setShown] = useState(FIRST_ROWS);
     return (
         <section class={`reports card ${rows[0]?.outcome}`} aria-label={title}>
-            <header class="row">
-                <strong>{title}</strong>
-                <span class="soft" aria-live="polite">
-                    {summaryOf(rows)}
-                </span>
+            <header>
+                <p>
+                    <strong>{title}</strong>{' '}
+                    <span class="soft" aria-live="polite">
+                        {summaryOf(rows)}
+                    </span>
+                </p>
                 {action}
             </header>
             <ul>
