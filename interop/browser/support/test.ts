@@ -54,8 +54,8 @@ export const test = base.extend<Fixtures>({
 });
 
 /** Makes the page load already logged in with this secret. */
-export async function logIn(page: Page, secret: string): Promise<void> {
-    const session = { secret, accessor: '', name: 'Tester', byLogin: false };
+export async function logIn(page: Page, secret: string, accessor = ''): Promise<void> {
+    const session = { secret, accessor, name: 'Tester', byLogin: false };
     await page.addInitScript((text) => sessionStorage.setItem('praetor-token', text), JSON.stringify(session));
 }
 

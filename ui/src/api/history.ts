@@ -39,9 +39,7 @@ export interface HistoryRecord {
     readonly RepeatsSince?: string;
 }
 
-/** Whether a record is part of a `kv sync`, or of the rollback that the command made of it. */
-export const isOfSync = ({ Kind, Author }: HistoryRecord) =>
-    Kind === 'key' && (Author.Cause === 'sync' || (Author.Cause === 'rollback' && Boolean(Author.Message)));
+export const isOfSync = ({ Author }: HistoryRecord) => Author.Cause === 'sync';
 
 /** Selects objects. */
 export interface Selection {

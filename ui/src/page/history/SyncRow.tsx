@@ -1,9 +1,11 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { withQuery } from '../../api/client';
+import { HISTORY, type HistoryRecord } from '../../api/history';
+import { useFetched } from '../../api/useFetched';
 import { Action } from '../../part/Action';
 import { Visible } from '../../part/Visible';
-import { Link } from '../../route/router';
+import { Link, useDatacenter } from '../../route/router';
 import { toRollBack } from '../../session/permissions';
 import { keyOf } from './describe';
 import { Message, RecordLine } from './RecordLine';
@@ -28,14 +30,12 @@ export function SyncRow({ record, folded = [], folder, isPartial, onRollBack }: 
                 label="Keys"
                 toggle={{ name: 'Keys', isOpen, onToggle: () => setOpen(!isOpen) }}
             >
-                <strong>
-                    <Visible text={syncText(records, isPartial)} />
-                </strong>
+                <SyncSubject records={records} isPartial={isPartial} />
                 <Message record={record} />
             </RecordLine>
             {isOpen && (
                 <div class="history-detail">
-                    <ol>
+                    <ol class="history-keys">
                         {records.map((each) => (
                             <RecordRow
                                 key={keyOf(each)}
@@ -62,5 +62,23 @@ export function SyncRow({ record, folded = [], folder, isPartial, onRollBack }: 
                 </div>
             )}
         </li>
+    );
+}
+
+/** Describes a sync. If the list has only some of its records, the servers count them. */
+export function SyncSubject({
+    records,
+    isPartial,
+}: {
+    records: readonly HistoryRecord[];
+    isPartial: boolean;
+}): JSX.Element {
+    const index = records[0]?.Index ?? 0;
+    const path = withQuery(HISTORY, { kind: 'key', since: index - 1, until: index, count: true, dc: useDatacenter() });
+    const total = useFetched<{ readonly Count: number }>(isPartial ? path : undefined, index)?.Count;
+    return (
+        <strong>
+            <Visible text={syncText(records, isPartial, total)} />
+        </strong>
     );
 }

@@ -6,7 +6,7 @@ import { digestOf } from './digest';
 import { foldChecks } from './foldChecks';
 import { commonFolder, foldSyncs, syncText } from './syncs';
 
-const write = (Index: number, Cause: string, names: readonly string[], Message?: string) =>
+const write = (Index: number, Cause: string, names: readonly string[]) =>
     names.map(
         (Name) =>
             ({
@@ -17,7 +17,7 @@ const write = (Index: number, Cause: string, names: readonly string[], Message?:
                 Node: '',
                 ID: '',
                 Op: 'update',
-                Author: { Cause, AccessorID: '', Address: '', Message },
+                Author: { Cause, AccessorID: '', Address: '' },
             }) as unknown as HistoryRecord,
     );
 
@@ -26,15 +26,15 @@ const rows = (records: readonly HistoryRecord[]) =>
         folded.length === 0 ? record.Name : syncText([record, ...folded], false),
     );
 
-it('folds a sync and its undo, but not a transaction', () => {
+it('folds each sync, but not a transaction', () => {
     expect(
         rows([
-            ...write(5, 'rollback', ['shop/a', 'shop/b/c'], 'Undo the sync at index 4'),
+            ...write(5, 'sync', ['shop/b/a', 'shop/b/c']),
             ...write(4, 'sync', ['shop/a', 'shop/b/c']),
             ...write(3, 'sync', ['alone']),
             ...write(2, 'request', ['x', 'y']),
         ]),
-    ).toEqual(['2 keys rolled back in shop/', '2 keys synced in shop/', 'alone', 'x', 'y']);
+    ).toEqual(['2 keys synced in shop/b/', '2 keys synced in shop/', 'alone', 'x', 'y']);
 });
 
 it('keeps frequent syncs of the same keys whole', () => {

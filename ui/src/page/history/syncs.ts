@@ -41,9 +41,8 @@ export function commonFolder(records: readonly HistoryRecord[]): string {
     return folder;
 }
 
-/** Such as "3 keys synced in shop/". If records may be missing, their folder is unknown. */
-export function syncText(records: readonly HistoryRecord[], isPartial: boolean): string {
-    const verb = records[0]?.Author.Cause === 'sync' ? 'synced' : 'rolled back';
+/** Such as "3 keys synced in shop/". If records may be missing, their folder is unknown, and so may be their `total`. */
+export function syncText(records: readonly HistoryRecord[], isPartial: boolean, total?: number): string {
     const folder = isPartial ? '' : commonFolder(records);
-    return `${count(records.length)}${isPartial ? ' or more' : ''} keys ${verb}${folder && ` in ${folder}`}`;
+    return `${count(total ?? records.length)}${isPartial && total === undefined ? ' or more' : ''} keys synced${folder && ` in ${folder}`}`;
 }

@@ -13,7 +13,8 @@ import { digestOf } from '../history/digest';
 import { AuthorHint, Message } from '../history/RecordLine';
 import { Subject } from '../history/RecordRow';
 import { RepeatCount } from '../history/RepeatCount';
-import { foldSyncs, syncText } from '../history/syncs';
+import { SyncSubject } from '../history/SyncRow';
+import { foldSyncs } from '../history/syncs';
 
 const SHOWN = 5;
 const POLL_SECONDS = 5;
@@ -50,14 +51,10 @@ export function RecentChanges(): JSX.Element | null {
                             <span class="tag">{folded.length > 0 ? 'Keys' : labelOf(record)}</span>
                             <span class="history-text text">
                                 {folded.length > 0 ? (
-                                    <strong>
-                                        <Visible
-                                            text={syncText(
-                                                [record, ...folded],
-                                                folded.length + 1 >= PAGE_SIZE || record.Index === cutAt,
-                                            )}
-                                        />
-                                    </strong>
+                                    <SyncSubject
+                                        records={[record, ...folded]}
+                                        isPartial={folded.length + 1 >= PAGE_SIZE || record.Index === cutAt}
+                                    />
                                 ) : (
                                     <>
                                         <Subject record={record} /> <Visible text={actionOf(record)} />

@@ -29,7 +29,9 @@ it('counts only reports that cover the version of the key, most urgent first', (
         10,
     );
     expect(texts(rows)).toEqual(['e rejected', 'd restart-needed', 'b pending', 'c pending', 'a applied']);
-    expect(summaryOf(rows)).toBe('1 rejected · 1 restart needed · 2 not reported yet · 1 applied');
+    expect(summaryOf(rows).replaceAll('\u00a0', ' ')).toBe(
+        '1 rejected · 1 restart needed · 2 not reported yet · 1 applied',
+    );
 });
 
 it('keeps an applied key applied when another key changes, but awaits a new verdict after a rejection', () => {

@@ -49,6 +49,6 @@ export function rowsOfKey(reports: readonly Report[], modifyIndex: number): read
 export function summaryOf(rows: readonly ReportRow[]): string {
     return OUTCOMES.map((outcome) => [outcome, rows.filter((row) => row.outcome === outcome).length] as const)
         .filter(([, total]) => total > 0)
-        .map(([outcome, total]) => `${count(total)} ${LABELS[outcome].toLowerCase()}`)
+        .map(([outcome, total]) => `${count(total)}\u00a0${LABELS[outcome].toLowerCase()}`)
         .join(' · ');
 }

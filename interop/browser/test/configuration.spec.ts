@@ -1,0 +1,239 @@
+import type { Page } from '@playwright/test';
+import { DEFAULT_DENY, READER, ROOT } from '../data/access';
+import { instance, register } from '../data/catalog';
+import type { Agent } from '../support/Agent';
+import { checkAppearance } from '../support/appearance';
+import { expect, logIn, test } from '../support/test';
+
+const KEY = 'shop/application.yml';
+const DESKTOP = { width: 1280, height: 800 };
+
+const settings = (size: number | string) =>
+    `spring:\n  datasource:\n    hikari:\n      maximum-pool-size: ${size}\n      connection-timeout: 5000\n`;
+
+const rawValue = async (agent: Agent, key: string) => (await agent.send('GET', `/v1/kv/${key}?raw`)).text();
+
+const records = (page: Page) => page.getByRole('list', { name: /^History of/ }).locator('> li');
+
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Value' });
+
+const underlined = (page: Page) =>
+    page.evaluate(() => [...(CSS.highlights.get('code-error') ?? [])].map((range) => range.toString()));
+
+async function save(page: Page): Promise<void> {
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
+}
+
+async function createToken(
+    agent: Agent,
+    name: string,
+    Rules: string,
+): Promise<{ AccessorID: string; SecretID: string }> {
+    await agent.put('/v1/acl/policy', { Name: name, Rules });
+    return JSON.parse(await agent.put('/v1/acl/token', { Description: name, Policies: [{ Name: name }] }));
+}
+
+/** Logs in as someone who may write the shop's keys and see its instances, and nothing else. */
+async function logInAsDeveloper(page: Page, agent: Agent): Promise<void> {
+    const rules =
+        'key_prefix "shop/" { policy = "write" } service "shop" { policy = "read" } node_prefix "app-" { policy = "read" }';
+    const { AccessorID, SecretID } = await createToken(agent, 'developer', rules);
+    await logIn(page, SecretID, AccessorID);
+}
+
+/** Registers instances of `shop`. Returns a function with which one of them reads its keys and reports the outcome. */
+async function startShop(agent: Agent, nodes: readonly string[]) {
+    const rules = 'key_prefix "shop/" { policy = "read" } service "shop" { policy = "write" }';
+    const { SecretID } = await createToken(agent, 'shop', rules);
+    const report = async (Node: string, Status: string, Reason = '') => {
+        const read = await agent.send('GET', '/v1/kv/shop/?recurse', undefined, SecretID);
+        const Index = Number(read.headers.get('X-Consul-Index'));
+        const body = { Node, ServiceID: `shop-${Node}`, Prefix: 'shop/', Index, Status, Reason };
+        await agent.send('PUT', '/v1/praetor/config-reports', body, SecretID);
+    };
+    for (const node of nodes) {
+        await register(agent, instance(node, 'shop', 'passing'));
+        await report(node, 'applied');
+    }
+    return report;
+}
+
+test('a bad change shows its syntax error and its rejection, and is undone', async ({ page, aclAgent: agent }) => {
+    await agent.put(`/v1/kv/${KEY}`, settings(20));
+    const report = await startShop(agent, ['app-01', 'app-02', 'app-03', 'app-04', 'app-05']);
+    await logInAsDeveloper(page, agent);
+    await page.goto(`${agent.url}/ui/dc1/kv/shop/?selected=${KEY}`);
+    const instances = page.getByRole('region', { name: 'Instances' });
+    await expect(instances).toContainText('5 applied');
+
+    await page.getByRole('link', { name: 'Edit' }).click();
+    await editor(page).fill(settings('size: -1'));
+    await expect(page.getByRole('button', { name: /^Line 4, column \d+: / })).toBeVisible();
+    await expect.poll(() => underlined(page)).toHaveLength(1);
+    await checkAppearance(page, 'syntax-error');
+    await page.setViewportSize(DESKTOP);
+    await page.keyboard.press('Control+s');
+    const review = page.getByRole('dialog', { name: 'Review changes' });
+    await expect(review.getByRole('alert')).toContainText('Invalid YAML at line 4');
+    await expect(review.getByRole('button', { name: 'Save invalid YAML' })).toBeVisible();
+    await review.getByRole('button', { name: 'Back to editing' }).click();
+    expect(await rawValue(agent, KEY)).toBe(settings(20));
+
+    await editor(page).fill(settings(-1));
+    await expect(page.getByRole('button', { name: /^Line / })).toHaveCount(0);
+    expect(await underlined(page)).toEqual([]);
+    await save(page);
+    await expect(instances).toContainText('5 not reported yet');
+    await report('app-01', 'applied');
+    await report('app-02', 'restart-needed', 'spring.datasource cannot change while the application runs');
+    await report('app-03', 'rejected', 'maximum-pool-size must be at least 1 <img src=x>');
+    await expect(instances).toContainText('1 rejected · 1 restart needed · 2 not reported yet · 1 applied');
+    await checkAppearance(page, 'key-reports');
+    await page.setViewportSize(DESKTOP);
+    await instances.getByRole('button', { name: 'Show 1 more' }).click();
+    await expect(instances.getByRole('listitem')).toHaveText([
+        /Rejected.*shop-app-03 on app-03.*must be at least 1 <img src=x>/,
+        /Restart needed.*shop-app-02.*cannot change/,
+        /Not reported yet.*shop-app-04/,
+        /Not reported yet.*shop-app-05/,
+        /Applied.*shop-app-01/,
+    ]);
+
+    await instances.getByRole('link', { name: 'shop-app-03' }).click();
+    await expect(page.locator('.page-head')).toContainText(/Passing.*Configuration rejected/);
+    await expect(page.getByRole('region', { name: 'Configuration' })).toContainText(/Rejected.*shop\/.*at least 1/);
+    await checkAppearance(page, 'instance-reports');
+    await page.setViewportSize(DESKTOP);
+    await page.goBack();
+
+    await instances.getByRole('button', { name: 'Undo' }).click();
+    await expect(page.getByRole('dialog')).toContainText(/will be reverted.*size: -1.*size: 20/);
+    await page.getByRole('button', { name: 'Roll back 1 key' }).click();
+    await expect(instances).toContainText('5 not reported yet');
+    expect(await rawValue(agent, KEY)).toBe(settings(20));
+    await report('app-03', 'applied');
+    await expect(instances).toContainText('4 not reported yet · 1 applied');
+
+    await page.getByRole('link', { name: 'History' }).last().click();
+    await expect(records(page)).toHaveText([/updated.*rollback · you/, /updated.*you/, /created.*token [\da-f]{8}/]);
+    await expect(page.getByText('To see their names, your token needs acl:read.')).toBeVisible();
+});
+
+test('reports stay hidden from a token that cannot read their keys', async ({ page, aclAgent: agent }) => {
+    await agent.put(`/v1/kv/${KEY}`, settings(-1));
+    const report = await startShop(agent, ['app-01']);
+    await report('app-01', 'rejected', 'too small');
+    await logIn(page, READER);
+    const loaded = page.waitForResponse(/config-reports/);
+    await page.goto(`${agent.url}/ui/dc1/services/shop/instances/app-01/shop-app-01`);
+    expect(await (await loaded).json()).toEqual([]);
+    await expect(page.locator('.page-head')).toContainText('Passing');
+    await expect(page.getByRole('main')).not.toContainText('Configuration');
+});
+
+test('a value that breaks a key rule stays in the editor', async ({ page, launch, watch }) => {
+    watch.expect(/status of (400|507) .*\/v1\/txn/);
+    const configuration = 'key_rules = [{ prefix = "shop/", validate = true, max_bytes = 2000 }]';
+    const agent = await launch({ node: 'server-1', configuration });
+    await agent.ready();
+    await expect.poll(() => agent.put('/v1/kv/shop/probe.json', '{').catch(String)).toContain('400');
+    await agent.put(`/v1/kv/${KEY}`, settings(20));
+    await page.goto(`${agent.url}/ui/dc1/kv/${KEY}/edit`);
+    await editor(page).fill(settings('['));
+    await page.keyboard.press('Control+s');
+    await page.getByRole('button', { name: 'Save invalid YAML' }).click();
+    await expect(page.getByRole('alert')).toContainText(/Not saved.*shop\/application.yml.*invalid YAML at line/);
+    await expect(editor(page)).toHaveValue(settings('['));
+    await checkAppearance(page, 'key-rule');
+    await page.setViewportSize(DESKTOP);
+    await editor(page).fill(settings(30));
+    await save(page);
+    await expect(page.getByText('Saved.', { exact: true })).toBeVisible();
+    await expect(page.getByRole('alert')).toHaveCount(0);
+
+    await page.goto(`${agent.url}/ui/dc1/kv/shop/create`);
+    await page.getByLabel('Name').fill('shop/large');
+    await editor(page).fill('x'.repeat(3000));
+    await page.getByRole('button', { name: 'Create' }).click();
+    await expect(page.getByRole('alert')).toContainText(/Not saved.*shop\/.*max_bytes/);
+    await expect(editor(page)).toHaveValue('x'.repeat(3000));
+});
+
+test('new and duplicated keys are checked, and saving works without the check', async ({ page, agent, watch }) => {
+    await page.goto(`${agent.url}/ui/dc1/kv/staging/create`);
+    await page.getByLabel('Name').fill('staging/a b.hcl');
+    await editor(page).fill('port = = 1');
+    await page.getByRole('button', { name: 'Create' }).click();
+    await page.getByRole('dialog', { name: 'Invalid HCL' }).getByRole('button', { name: 'Save invalid HCL' }).click();
+    await expect(page.getByText('Created staging/a b.hcl.')).toBeVisible();
+
+    await agent.put('/v1/kv/staging/good.yml', settings(20));
+    await agent.put('/v1/kv/staging/twice.json', '{"a": 1, "a": 2}');
+    await page.getByRole('button', { name: 'Folder', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'Duplicate' }).click();
+    await page.getByLabel('Name of the duplicate').fill('production/');
+    await page.getByRole('button', { name: 'Next' }).click();
+    const dialog = page.getByRole('dialog');
+    await expect(dialog.getByRole('alert')).toHaveText(/^production\/a b.hcl Invalid HCL.*twice.json Invalid JSON/);
+    await expect(dialog.getByRole('button', { name: 'Duplicate 3 keys' })).toBeDisabled();
+    await checkAppearance(page, 'invalid-values');
+    await page.setViewportSize(DESKTOP);
+    await dialog.getByRole('checkbox', { name: 'Write 2 invalid values anyway' }).check();
+    await dialog.getByRole('button', { name: 'Duplicate 3 keys' }).click();
+    await expect(page.getByText('Duplicated 3 keys.')).toBeVisible();
+
+    watch.expect(/ERR_FAILED .*kv-check/);
+    await page.route(/kv-check/, (route) => route.abort());
+    await page.goto(`${agent.url}/ui/dc1/kv/staging/good.yml/edit`);
+    await editor(page).fill(settings('['));
+    await save(page);
+    await expect(page.getByText('Saved.')).toBeVisible();
+    expect(await rawValue(agent, 'staging/good.yml')).toBe(settings('['));
+});
+
+test('the timeline shows a sync as one change with its message', async ({ page, launch }) => {
+    const agent = await launch({ node: 'server-1', configuration: DEFAULT_DENY, token: ROOT });
+    await agent.ready();
+    const sync = (prefix: string, message: string, values: Record<string, string>) =>
+        agent.put(`/v1/praetor/sync?prefix=${prefix}&message=${encodeURIComponent(message)}`, {
+            Set: Object.entries(values).map(([name, value]) => ({ Key: prefix + name, Value: btoa(value) })),
+        });
+    await agent.put(`/v1/kv/${KEY}`, settings(20));
+    const texts = Object.fromEntries(Array.from({ length: 700 }, (_, number) => [number, 'x']));
+    await sync('shop/texts/', 'Add translations', texts);
+    await sync('shop/', '4f2a91c Tune the <b>pool</b>', { 'application.yml': settings(5), 'features/discount': 'on' });
+    await logInAsDeveloper(page, agent);
+    await page.goto(`${agent.url}/ui/dc1/overview`);
+    await expect(page.getByRole('list', { name: 'Recent changes' }).getByRole('listitem')).toHaveText([
+        /2 keys synced in shop\/.*4f2a91c Tune/,
+        /700 keys synced.*Add translations/,
+        /application.yml created/,
+    ]);
+    await checkAppearance(page, 'overview-sync');
+    await page.setViewportSize(DESKTOP);
+
+    await page.getByRole('link', { name: 'All changes' }).click();
+    await expect(records(page)).toHaveText([
+        /2 keys synced in shop\/.*4f2a91c Tune the <b>pool<\/b>/,
+        /700 keys synced.*Add translations/,
+        /application.yml created/,
+    ]);
+    const change = records(page).first();
+    await change.getByRole('button', { name: 'Keys' }).click();
+    await expect(change.getByRole('listitem').filter({ hasText: 'features/discount created' })).toBeVisible();
+    await checkAppearance(page, 'timeline-sync');
+    await change.getByRole('button', { name: 'Roll back folder' }).click();
+    await page.getByRole('button', { name: 'Roll back 2 keys' }).click();
+    await expect(page.getByText('Rolled back 2 keys.')).toBeVisible();
+    expect(await rawValue(agent, KEY)).toBe(settings(20));
+
+    const large = records(page).filter({ hasText: 'Add translations' });
+    await large.getByRole('button', { name: 'Keys' }).click();
+    await large.getByRole('link', { name: 'Show every record' }).click();
+    await expect(
+        records(page)
+            .filter({ hasText: /texts\/\d+ created.*Add translations/ })
+            .first(),
+    ).toBeVisible();
+});
