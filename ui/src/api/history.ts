@@ -28,6 +28,8 @@ export interface HistoryRecord {
         readonly Address: string;
         /** The agent that received the request. */
         readonly Node?: string;
+        /** The text of `kv sync -message`. */
+        readonly Message?: string;
     };
     /** Both are null if the values were erased. */
     readonly Before: Version | null;
@@ -36,6 +38,8 @@ export interface HistoryRecord {
     readonly Repeats?: number;
     readonly RepeatsSince?: string;
 }
+
+export const isOfSync = ({ Author }: HistoryRecord) => Author.Cause === 'sync';
 
 /** Selects objects. */
 export interface Selection {

@@ -1,8 +1,9 @@
-import type { HistoryRecord } from './history';
+import { type HistoryRecord, isOfSync } from './history';
 
 /**
  * Collapses repeated changes. A series is a run of records with the same object, operation and author. Servers collapse
- * each page by the same rules (`CollapsedPage.java`); this joins their pages and the live updates. Pure.
+ * each page by the same rules (`CollapsedPage.java`); this joins their pages and the live updates. It joins
+ * no records of syncs, because each sync has its own row. Pure.
  */
 
 /** A series keeps this many records, and counts the rest on the last one. */
@@ -25,7 +26,7 @@ export function seriesIn(records: readonly HistoryRecord[]): readonly (readonly 
     const open = new Map<string, HistoryRecord[]>();
     for (const record of records) {
         const key = seriesKey(record);
-        const series = record.Kind === 'restore' ? undefined : open.get(key);
+        const series = record.Kind === 'restore' || isOfSync(record) ? undefined : open.get(key);
         const last = series?.at(-1);
         if (series && last && Date.parse(firstTimeOf(last)) - Date.parse(record.Time) <= MAX_GAP_MS) {
             series.push(record);
