@@ -1,9 +1,11 @@
 package dev.praetor.spring;
 
-import java.util.Collection;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -15,27 +17,48 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
 /**
- * A change to the imports that has not been applied yet.
+ * A change to the imports.
  *
- * @param after a copy of the application's environment with the new imports
- * @param names the properties whose value differs, also through a placeholder
+ * @param before a copy of the application's environment with the old imports
+ * @param after a copy with the new imports
+ * @param differences the properties whose value differs, also through a placeholder
  */
-record Change(ConfigurableEnvironment after, Set<String> names) {
+record Change(
+        ConfigurableEnvironment before, ConfigurableEnvironment after, SortedMap<String, Difference> differences) {
 
-    static Change of(ConfigurableEnvironment environment, Collection<ImportedProperties> imports) {
-        ConfigurableEnvironment before = forComparison(copy(environment, Set.of()));
+    private static final Pattern LIST_ELEMENT = Pattern.compile("[.\\[]\\d+(]|\\.|$)");
+
+    record Difference(Value before, Value after) {}
+
+    /**
+     * The value of a property, for comparisons.
+     *
+     * @param source for a list element, the source that sets it. Spring takes a whole list from one source, so the list
+     *     may change although each element can still be found
+     */
+    record Value(@Nullable String text, String source) {}
+
+    /** @throws InvalidConfigException if a new value cannot be read */
+    static Change of(ConfigurableEnvironment environment, List<ImportedProperties> imports) {
+        ConfigurableEnvironment before = forComparison(copy(environment, List.of()));
         ConfigurableEnvironment after = forComparison(copy(environment, imports));
-        Set<String> names = new TreeSet<>();
-        addCandidates(before, names);
-        addCandidates(after, names);
-        names.removeIf(name -> Objects.equals(value(before, name), value(after, name)));
-        return new Change(copy(environment, imports), names);
+        Set<String> candidates = new TreeSet<>();
+        addCandidates(before, candidates);
+        addCandidates(after, candidates);
+        SortedMap<String, Difference> differences = new TreeMap<>();
+        for (String name : candidates) {
+            Difference difference = new Difference(value(before, name), value(after, name));
+            if (!difference.before().equals(difference.after())) {
+                imports.forEach(each -> requireReadable(each, name));
+                differences.put(name, difference);
+            }
+        }
+        return new Change(copy(environment, List.of()), copy(environment, imports), differences);
     }
 
-    private static ConfigurableEnvironment copy(
-            ConfigurableEnvironment environment, Collection<ImportedProperties> imports) {
+    private static ConfigurableEnvironment copy(ConfigurableEnvironment environment, List<ImportedProperties> imports) {
         MutablePropertySources sources = new MutablePropertySources(environment.getPropertySources());
-        imports.forEach(source -> sources.replace(source.getName(), source));
+        ImportedProperties.install(imports, sources);
         ConfigurableEnvironment copy = new AbstractEnvironment(sources) {};
         ConfigurationPropertySources.attach(copy);
         return copy;
@@ -52,8 +75,8 @@ record Change(ConfigurableEnvironment after, Set<String> names) {
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (source instanceof EnumerablePropertySource<?> listed) {
                 for (String name : listed.getPropertyNames()) {
-                    if (source instanceof ImportedProperties
-                            || String.valueOf(source.getProperty(name)).contains("${")) {
+                    if (ImportedProperties.isImported(source)
+                            || text(source, name).contains("${")) {
                         names.add(name);
                     }
                 }
@@ -61,20 +84,62 @@ record Change(ConfigurableEnvironment after, Set<String> names) {
         }
     }
 
-    private static @Nullable String value(ConfigurableEnvironment environment, String name) {
+    /** Returns a value with its placeholders, or an empty string if it is missing or cannot be decrypted. */
+    private static String text(PropertySource<?> source, String name) {
         try {
-            return environment.getProperty(name);
+            return source.getProperty(name) instanceof CharSequence text ? text.toString() : "";
+        } catch (RuntimeException unreadable) {
+            return "";
+        }
+    }
+
+    private static Value value(ConfigurableEnvironment environment, String name) {
+        String source = !LIST_ELEMENT.matcher(name).find()
+                ? ""
+                : environment.getPropertySources().stream()
+                        .filter(each -> each instanceof EnumerablePropertySource<?> && each.containsProperty(name))
+                        .map(PropertySource::getName)
+                        .findFirst()
+                        .orElse("");
+        try {
+            return new Value(environment.getProperty(name), source);
         } catch (RuntimeException circular) {
             // Binding reports this if the application uses the property.
-            return circular.toString();
+            return new Value(circular.toString(), source);
         }
+    }
+
+    private static void requireReadable(ImportedProperties imported, String name) {
+        try {
+            imported.sources().forEach(source -> source.getProperty(name));
+        } catch (RuntimeException unreadable) {
+            throw new InvalidConfigException(
+                    name + " cannot be decrypted. Encrypt it with the application's password.");
+        }
+    }
+
+    Set<String> names() {
+        return differences.keySet();
     }
 
     /** Returns whether a property under a prefix has changed. */
     boolean affects(String prefix) {
         ConfigurationPropertyName parent = ConfigurationPropertyName.of(prefix);
-        return names.stream()
+        return names().stream()
                 .map(name -> ConfigurationPropertyName.adapt(name, '.'))
                 .anyMatch(parent::isAncestorOf);
+    }
+
+    /** Returns the properties that changed properties refer to. */
+    PropertyNames placeholders() {
+        return PropertyNames.ofPlaceholders(after.getPropertySources().stream()
+                .filter(EnumerablePropertySource.class::isInstance)
+                .flatMap(source -> names().stream().map(name -> text(source, name))));
+    }
+
+    /** Omits the values. */
+    @Override
+    public String toString() {
+        return names().toString();
     }
 }

@@ -24,5 +24,8 @@ record ConfigMetrics(ConfigRefresher refresher) implements MeterBinder {
                         each -> each.problem().isEmpty() ? 0 : 1)
                 .description("1 while the imported keys are invalid and the previous values apply")
                 .register(registry);
+        Gauge.builder("praetor.config.pending", refresher, ConfigRefresher::pending)
+                .description("Changed properties that take effect only after a restart")
+                .register(registry);
     }
 }

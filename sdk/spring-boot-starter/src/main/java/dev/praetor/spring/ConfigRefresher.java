@@ -1,59 +1,97 @@
 package dev.praetor.spring;
 
-import static org.springframework.util.StringUtils.hasText;
-
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.client.KeySnapshot;
 import dev.praetor.client.PraetorClient;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.Watch;
-import java.io.IOException;
-import java.nio.file.Path;
+import dev.praetor.spring.LastKnownConfig.Copy;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Watches the imported keys while the application runs, and keeps the last known copies. A rejected change is tried
- * again with each later one, because a correction may be in another import. Thread-safe.
+ * Watches the imported keys while the application runs. Thread-safe.
+ *
+ * <p>It keeps three versions of each import apart. The <em>received</em> keys are whatever Praetor sent last. They
+ * become the <em>accepted</em> keys, which are in the environment, if the application's classes accept them. A rejected
+ * change is tried again with each later one, because a correction may be in another import. The keys that the
+ * application <em>started with</em> are the only ones that all of its code has seen. So accepted keys enter the last
+ * known copy only while none of their values waits for a restart.
  */
 final class ConfigRefresher implements SmartLifecycle {
 
     private static final Log LOG = LogFactory.getLog(ConfigRefresher.class);
+    private static final String REFRESH_EVENT = "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
 
     private final ConfigurableApplicationContext context;
     private final PraetorClient client;
-    private final PraetorProperties properties;
+    private final boolean follows;
     private final LiveBindings bindings;
+    private final ConfigReports reports;
+    private final LastKnownFiles lastKnown;
+    private final ImportLoader.Loaded startedWith;
+    private final ApplicationListener<ApplicationEvent> listener = this::onEvent;
     private final AtomicLong applied = new AtomicLong();
     private final AtomicLong rejected = new AtomicLong();
 
     @GuardedBy("this")
-    private final Map<Import, Watch<SortedMap<String, String>>> watches = new HashMap<>();
+    private final Map<String, Watch<KeySnapshot>> watches = new HashMap<>();
 
-    /** The keys that each watch delivered last, whether or not they were valid. */
     @GuardedBy("this")
-    private final Map<Import, SortedMap<String, String>> latest = new HashMap<>();
+    private final Map<String, KeySnapshot> received = new HashMap<>();
+
+    /** In order of precedence. */
+    @GuardedBy("this")
+    private final Map<Import, ImportedProperties> accepted = new LinkedHashMap<>();
+
+    /** The received keys that differ from the accepted ones. */
+    @GuardedBy("this")
+    private Map<Import, SortedMap<String, String>> invalid = Map.of();
+
+    @GuardedBy("this")
+    private String rejection = "";
+
+    @GuardedBy("this")
+    private final PendingRestart restart = new PendingRestart();
+
+    @GuardedBy("this")
+    private boolean started;
 
     private volatile boolean running;
     private volatile String problem = "";
+    private volatile int pending;
 
     ConfigRefresher(
             ConfigurableApplicationContext context,
             PraetorClient client,
             PraetorProperties properties,
-            LiveBindings bindings) {
+            LiveBindings bindings,
+            ConfigReports reports) {
         this.context = context;
         this.client = client;
-        this.properties = properties;
+        this.follows = properties.config().refresh();
         this.bindings = bindings;
+        this.reports = reports;
+        this.lastKnown = new LastKnownFiles(properties.lastKnown(), LOG);
+        this.startedWith = ImportLoader.Loaded.in(context);
+        for (ImportedProperties each : startedWith.imports()) {
+            accepted.put(each.location(), each);
+        }
     }
 
     /** Starts before the web server, and stops after it. */
@@ -62,19 +100,22 @@ final class ConfigRefresher implements SmartLifecycle {
         return 0;
     }
 
-    /** All beans exist by now, so the application has accepted the keys that it started with. */
     @Override
     public synchronized void start() {
         running = true;
-        for (ImportedProperties source : ImportedProperties.in(context.getEnvironment())) {
-            save(source);
-            if (properties.config().refresh()) {
-                Import location = source.location();
-                Watch<SortedMap<String, String>> watch =
-                        client.configuration(location.prefix()).watchKeys();
-                watches.put(location, watch);
-                watch.onChange(keys -> onChange(location, watch));
-            }
+        context.addApplicationListener(listener);
+        startedWith.reads().stop(context.getEnvironment());
+        if (follows) {
+            openWatches();
+            watches.forEach((prefix, watch) -> watch.onChange(snapshot -> onChange(prefix, watch)));
+        }
+    }
+
+    @GuardedBy("this")
+    private void openWatches() {
+        for (Import location : accepted.keySet()) {
+            watches.computeIfAbsent(
+                    location.prefix(), prefix -> client.configuration(prefix).watchSnapshots());
         }
     }
 
@@ -90,77 +131,178 @@ final class ConfigRefresher implements SmartLifecycle {
         return running;
     }
 
+    private void onEvent(ApplicationEvent event) {
+        if (event instanceof ApplicationStartedEvent start && context.equals(start.getApplicationContext())) {
+            onStarted();
+        } else if (!follows && event.getClass().getName().equals(REFRESH_EVENT) && !Thread.holdsLock(this)) {
+            // Without watches, POST /actuator/refresh reads the keys. A change of our own causes this event too.
+            catchUp();
+        }
+    }
+
+    /** An application whose runner never returns is never ready, and still needs a copy. */
+    private synchronized void onStarted() {
+        started = true;
+        lastKnown.save(Copy.VALIDATED, pending == 0 ? accepted.values() : startedWith.imports());
+    }
+
     /** Reads the keys again and applies them before it returns. */
     synchronized void catchUp() {
         if (!running) {
             return;
         }
         stop();
-        start();
+        openWatches();
         try {
-            for (Map.Entry<Import, Watch<SortedMap<String, String>>> each : watches.entrySet()) {
-                latest.put(each.getKey(), each.getValue().current());
-            }
-            apply();
+            Map<String, KeySnapshot> current = new HashMap<>();
+            watches.forEach((prefix, watch) -> current.put(prefix, watch.current()));
+            received.putAll(current);
+            update();
         } catch (PraetorException unavailable) {
-            // The watch logs this and keeps trying.
+            // The watch logs this, and the accepted values stay.
+        } finally {
+            if (!follows) {
+                stop();
+            }
+            start();
         }
     }
 
-    private synchronized void onChange(Import location, Watch<SortedMap<String, String>> watch) {
-        if (watch.equals(watches.get(location))) {
+    private synchronized void onChange(String prefix, Watch<KeySnapshot> watch) {
+        if (watch.equals(watches.get(prefix))) {
             // The value in the notification may be older than one that catchUp has applied.
-            SortedMap<String, String> keys = watch.current();
-            if (!keys.equals(latest.put(location, keys))) {
-                apply();
+            received.put(prefix, watch.current());
+            update();
+        }
+    }
+
+    @GuardedBy("this")
+    private void update() {
+        Map<Import, SortedMap<String, String>> changed = new LinkedHashMap<>();
+        for (ImportedProperties each : accepted.values()) {
+            KeySnapshot snapshot = received.get(each.location().prefix());
+            SortedMap<String, String> keys =
+                    snapshot == null ? null : each.location().select(snapshot.values());
+            if (keys != null && !keys.equals(each.keys())) {
+                changed.put(each.location(), keys);
+            }
+        }
+        try {
+            if (changed.isEmpty()) {
+                clearProblem();
+            } else if (!changed.equals(invalid)) {
+                apply(changed);
+            }
+        } finally {
+            if (follows) {
+                report();
             }
         }
     }
 
     @GuardedBy("this")
-    private void apply() {
-        List<ImportedProperties> changed = new ArrayList<>();
-        Set<String> names;
+    private void apply(Map<Import, SortedMap<String, String>> changed) {
+        List<ImportedProperties> imports = new ArrayList<>();
+        AppliedChange result;
         try {
-            for (ImportedProperties source : ImportedProperties.in(context.getEnvironment())) {
-                SortedMap<String, String> keys = latest.get(source.location());
-                if (keys != null && !keys.equals(source.keys())) {
-                    changed.add(ImportedProperties.of(source.location(), keys, context.getEnvironment()));
-                }
-            }
-            names = changed.isEmpty() ? Set.of() : bindings.apply(changed);
-        } catch (InvalidConfigException invalid) {
-            rejected.incrementAndGet();
-            problem = String.valueOf(invalid.getMessage());
-            LOG.warn("Rejected a configuration change. " + problem + " The previous values apply until it is fixed.");
+            changed.forEach(
+                    (location, keys) -> imports.add(ImportedProperties.of(location, keys, context.getEnvironment())));
+            result = bindings.apply(imports);
+        } catch (InvalidConfigException reason) {
+            reject(changed, reason);
+            return;
+        } catch (RuntimeException | LinkageError unexpected) {
+            LOG.debug("Cannot check a configuration change", unexpected);
+            reject(
+                    changed,
+                    new InvalidConfigException("Checking it failed with "
+                            + unexpected.getClass().getName() + ". The log level DEBUG shows the details."));
             return;
         }
-        problem = "";
-        changed.forEach(this::save);
-        if (!names.isEmpty()) {
-            applied.incrementAndGet();
-            LOG.info("Applied a configuration change to " + names);
-            context.publishEvent(new ConfigChangedEvent(names));
+        clearProblem();
+        List<ImportedProperties> previous = new ArrayList<>();
+        for (ImportedProperties each : imports) {
+            previous.add(Objects.requireNonNull(accepted.put(each.location(), each)));
+        }
+        if (!result.change().names().isEmpty()) {
+            announce(result, changed.keySet().stream().map(Import::prefix).toList());
+        }
+        if (started && pending == 0) {
+            lastKnown.save(Copy.VALIDATED, accepted.values());
+        }
+        for (int i = 0; i < imports.size(); i++) {
+            Overrides.ofChange(previous.get(i), imports.get(i), context.getEnvironment())
+                    .forEach(LOG::warn);
         }
     }
 
-    private void save(ImportedProperties source) {
-        String directory = properties.lastKnown();
-        SortedMap<String, String> keys = source.keys();
-        if (!hasText(directory) || keys == null) {
-            return;
-        }
+    @GuardedBy("this")
+    private void reject(Map<Import, SortedMap<String, String>> changed, InvalidConfigException reason) {
+        changed.forEach(lastKnown::suspect);
+        invalid = changed;
+        rejection = reason.summary();
+        rejected.incrementAndGet();
+        problem = String.valueOf(reason.getMessage());
+        LOG.warn("Rejected a configuration change. " + problem + " The previous values apply until it is fixed.");
+    }
+
+    @GuardedBy("this")
+    private void clearProblem() {
+        invalid = Map.of();
+        problem = "";
+    }
+
+    /** Tells the listeners, and then logs which properties have taken effect. */
+    @GuardedBy("this")
+    private void announce(AppliedChange result, List<String> prefixes) {
+        Set<String> names = result.change().names();
+        Set<String> needingRestart =
+                new HashSet<>(result.needingRestart(startedWith.reads().names()));
+        applied.incrementAndGet();
         try {
-            new LastKnownConfig(Path.of(directory), source.location()).write(keys);
-        } catch (IOException failure) {
-            LOG.warn("Cannot save the last known copy of " + source.location() + ": " + failure
-                    + ". Set praetor.last-known to a writable directory.");
+            context.publishEvent(new ConfigChangedEvent(names));
+            context.getBeanProvider(LiveProperties.class).forEach(each -> needingRestart.removeIf(each::isLive));
+        } catch (RuntimeException failure) {
+            LOG.warn("A listener of ConfigChangedEvent failed, and later listeners were not called.", failure);
+        }
+        restart.update(result.change(), needingRestart, prefixes);
+        Set<String> waiting = Set.copyOf(restart.names());
+        pending = waiting.size();
+        List<String> inEffect =
+                names.stream().filter(name -> !waiting.contains(name)).toList();
+        if (!inEffect.isEmpty()) {
+            LOG.info("Applied a configuration change to " + inEffect);
+        }
+        if (inEffect.size() < names.size()) {
+            LOG.warn("Restart the application to apply the change to " + restart.names());
+        }
+    }
+
+    @GuardedBy("this")
+    private void report() {
+        String reason = rejection;
+        for (Map.Entry<String, KeySnapshot> each : received.entrySet()) {
+            String prefix = each.getKey();
+            long index = each.getValue().index();
+            List<String> waiting = restart.names(prefix);
+            if (invalid.keySet().stream().anyMatch(location -> location.prefix().equals(prefix))) {
+                reports.report(prefix, reporter -> reporter.rejected(index, reason));
+            } else if (!waiting.isEmpty()) {
+                reports.report(prefix, reporter -> reporter.restartNeeded(index, String.join(", ", waiting)));
+            } else {
+                reports.report(prefix, reporter -> reporter.applied(index));
+            }
         }
     }
 
     /** Returns why the latest change was rejected, or an empty string if it was not. */
     String problem() {
         return problem;
+    }
+
+    /** Returns the number of properties that wait for a restart. */
+    int pending() {
+        return pending;
     }
 
     long applied() {

@@ -1,109 +1,98 @@
 package dev.praetor.spring;
 
-import static org.springframework.util.StringUtils.hasText;
-
-import dev.praetor.client.Configuration;
 import dev.praetor.client.PraetorClient;
-import dev.praetor.client.PraetorException;
-import dev.praetor.client.UnreachableException;
-import dev.praetor.client.Watch;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
+import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.boot.context.event.ApplicationFailedEvent;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartingEvent;
+import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.logging.DeferredLogFactory;
+import org.springframework.boot.logging.DeferredLog;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Reads the imported keys at startup, once Spring has read all configuration files. No bean exists yet, so it uses a
- * client of its own.
- *
- * <p>Only an outage falls back to the last known copy or skips an optional import. A denied token or hidden keys fail
- * the start, because waiting does not fix them and the application would run with the wrong settings.
+ * Adds the imported keys to the environment, once Spring has read all configuration files and before it sets up logging.
+ * No bean exists yet, so it uses a client of its own, and leaves the result in the context for {@link ConfigRefresher}.
+ * It also records whether the start succeeds. Each {@link SpringApplication} has one instance, which is confined to the thread that starts it.
  */
-final class ImportLoader implements EnvironmentPostProcessor, Ordered {
+final class ImportLoader implements ApplicationListener<SpringApplicationEvent>, Ordered {
 
-    private final Log log;
+    private static final String BEAN = "praetorImports";
 
-    ImportLoader(DeferredLogFactory logs) {
-        log = logs.getLog(ImportLoader.class);
+    /** The imports that an application starts with, in order of precedence. */
+    record Loaded(List<ImportedProperties> imports, StartupReads reads) {
+
+        static Loaded in(ConfigurableApplicationContext context) {
+            return context.getBeanFactory().getSingleton(BEAN) instanceof Loaded loaded
+                    ? loaded
+                    : new Loaded(List.of(), new StartupReads());
+        }
     }
 
+    private final DeferredLog log = new DeferredLog();
+    private @Nullable SpringApplication application;
+    private boolean pending;
+    private @Nullable Loaded loaded;
+    private @Nullable String lastKnown;
+
+    /** Runs right after the listener that calls the environment's post-processors. */
     @Override
     public int getOrder() {
-        return ConfigDataEnvironmentPostProcessor.ORDER + 1;
+        return HIGHEST_PRECEDENCE + 11;
     }
 
     @Override
-    public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-        List<ImportedProperties> imports = ImportedProperties.in(environment);
-        if (imports.isEmpty()) {
+    public void onApplicationEvent(SpringApplicationEvent event) {
+        if (event instanceof ApplicationStartingEvent) {
+            application = event.getSpringApplication();
+            pending = true;
+            loaded = null;
+        } else if (!event.getSpringApplication().equals(application)) {
+            // A child context passes its events on to its parent.
+            return;
+        }
+        if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
+            load(prepared.getEnvironment());
+        } else if (event instanceof ApplicationContextInitializedEvent initialized && loaded != null) {
+            log.switchTo(ImportLoader.class);
+            initialized.getApplicationContext().getBeanFactory().registerSingleton(BEAN, loaded);
+        } else if (event instanceof ApplicationReadyEvent && loaded != null) {
+            new LastKnownFiles(lastKnown, log).save(LastKnownConfig.Copy.STARTED, loaded.imports());
+        } else if (event instanceof ApplicationFailedEvent && loaded != null) {
+            log.switchTo(ImportLoader.class);
+            LastKnownFiles files = new LastKnownFiles(lastKnown, log);
+            loaded.imports().forEach(each -> files.suspect(each.location(), each.keys()));
+        }
+    }
+
+    /** Does nothing the second time in a start, such as when Spring Cloud refreshes a copy of the environment. */
+    void load(ConfigurableEnvironment environment) {
+        List<Import> locations = pending ? ImportAnchor.importsIn(environment.getPropertySources()) : List.of();
+        pending = false;
+        if (locations.isEmpty()) {
             return;
         }
         PraetorProperties properties = Binder.get(environment).bindOrCreate("praetor", PraetorProperties.class);
         if (!properties.enabled()) {
-            imports.forEach(source -> environment.getPropertySources().remove(source.getName()));
             return;
         }
+        lastKnown = properties.lastKnown();
+        List<ImportedProperties> imports;
         try (PraetorClient client = Clients.builder(properties).build()) {
-            // All watches start first, so that an outage costs one timeout.
-            Map<Import, Watch<SortedMap<String, String>>> watches = new LinkedHashMap<>();
-            for (ImportedProperties source : imports) {
-                Configuration keys = client.configuration(source.location().prefix());
-                // Reading the watch throws its problem, so it need not be logged as well.
-                watches.put(source.location(), keys.watchKeys().onProblem(problem -> {}));
-            }
-            watches.forEach((location, watch) -> {
-                SortedMap<String, String> keys = read(location, watch, properties);
-                if (keys != null) {
-                    ImportedProperties loaded = ImportedProperties.of(location, keys, environment);
-                    environment.getPropertySources().replace(loaded.getName(), loaded);
-                }
-            });
+            ImportReader reader =
+                    new ImportReader(client, locations, environment, new LastKnownFiles(lastKnown, log), log);
+            imports = locations.stream().map(reader::read).toList();
         }
-    }
-
-    /** Returns null if an optional import is skipped. */
-    private @Nullable SortedMap<String, String> read(
-            Import location, Watch<SortedMap<String, String>> watch, PraetorProperties properties) {
-        try {
-            return watch.current();
-        } catch (UnreachableException outage) {
-            return duringOutage(location, properties.lastKnown(), outage);
-        } catch (PraetorException denied) {
-            throw new IllegalStateException("Cannot import " + location + ". " + denied.getMessage(), denied);
-        }
-    }
-
-    private @Nullable SortedMap<String, String> duringOutage(
-            Import location, @Nullable String directory, UnreachableException outage) {
-        String remedy = "Check praetor.addresses. To start during an outage, set praetor.last-known to a directory.";
-        if (hasText(directory)) {
-            LastKnownConfig copy = new LastKnownConfig(Path.of(directory), location);
-            try {
-                SortedMap<String, String> keys = copy.read();
-                log.warn("Praetor is unreachable. Starting with the copy of " + location + " from "
-                        + Files.getLastModifiedTime(copy.file()) + " until it responds.");
-                return keys;
-            } catch (IOException failure) {
-                remedy = "Check praetor.addresses. There is no usable last known copy: " + failure;
-            }
-        }
-        String problem = "Cannot import " + location + " because Praetor is unreachable. " + remedy;
-        if (location.isRequired()) {
-            throw new IllegalStateException(problem, outage);
-        }
-        log.warn(problem + " Starting without it, because it is optional.");
-        return null;
+        ImportedProperties.install(imports, environment.getPropertySources());
+        imports.forEach(each -> Overrides.ofProfileDocuments(each, environment).forEach(log::warn));
+        loaded = new Loaded(imports, new StartupReads());
+        loaded.reads().start(environment);
     }
 }

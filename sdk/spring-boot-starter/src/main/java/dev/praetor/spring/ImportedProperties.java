@@ -1,28 +1,27 @@
 package dev.praetor.spring;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.Environment;
-import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
 
-/** The properties of one import. Immutable, so that a change replaces all of them at once. */
-final class ImportedProperties extends MapPropertySource {
+/**
+ * One version of an import. Immutable. Other libraries wrap and replace the sources in the environment, so the starter
+ * keeps these objects itself, and finds its sources only by name.
+ *
+ * @param keys the keys that the properties came from, or null if they have not been read
+ * @param sources one for each active document and one for all single keys, in order of precedence
+ */
+record ImportedProperties(Import location, @Nullable SortedMap<String, String> keys, List<PropertySource<?>> sources) {
 
-    private final Import location;
-    private final @Nullable SortedMap<String, String> keys;
-
-    private ImportedProperties(Import location, @Nullable SortedMap<String, String> keys, Map<String, Object> values) {
-        super(location.toString(), values);
-        this.location = location;
-        this.keys = keys;
-    }
-
-    /** Returns the source for an import whose keys have not been read. */
+    /** Returns an import whose keys have not been read. */
     static ImportedProperties empty(Import location) {
-        return new ImportedProperties(location, null, Map.of());
+        return new ImportedProperties(location, null, List.of());
     }
 
     /**
@@ -32,28 +31,68 @@ final class ImportedProperties extends MapPropertySource {
      * @throws InvalidConfigException if a document is invalid, or a required import has no keys
      */
     static ImportedProperties of(Import location, SortedMap<String, String> keys, Environment environment) {
-        if (location.isRequired() && keys.keySet().stream().allMatch(key -> key.endsWith("/"))) {
-            throw new InvalidConfigException("There are no keys under " + location.prefix()
-                    + ". Create one, or import optional:" + location + ".");
+        if (location.isRequired()
+                && location.origin() == Import.Origin.NAMED
+                && keys.keySet().stream().allMatch(key -> key.endsWith("/"))) {
+            String missing = location.format() == Import.Format.TREE ? "are no keys under " : "is no key ";
+            throw new InvalidConfigException(
+                    "There " + missing + location.name() + ". Create one, or import optional:" + location + ".");
         }
-        return new ImportedProperties(location, keys, new KeyConverter(location.prefix(), environment).convert(keys));
+        return new ImportedProperties(location, keys, new KeyConverter(location, environment).convert(keys));
     }
 
-    /** Returns the imports of an environment, in order of precedence. */
-    static List<ImportedProperties> in(ConfigurableEnvironment environment) {
-        return environment.getPropertySources().stream()
-                .filter(ImportedProperties.class::isInstance)
-                .map(ImportedProperties.class::cast)
-                .toList();
+    static boolean isImported(PropertySource<?> source) {
+        return source.getName().startsWith(Import.SCHEME);
     }
 
-    Import location() {
-        return location;
+    static String sourceName(Import location, String part) {
+        return location + " [" + part + "]";
     }
 
-    /** Returns the keys that the properties came from, or null if they have not been read. */
-    @Nullable
-    SortedMap<String, String> keys() {
-        return keys;
+    ImportedProperties map(UnaryOperator<PropertySource<?>> wrapper) {
+        return new ImportedProperties(
+                location, keys, sources.stream().map(wrapper).toList());
+    }
+
+    /** Returns the sources of any version of this import, in order of precedence. */
+    List<PropertySource<?>> installedIn(MutablePropertySources target) {
+        String start = location + " [";
+        return target.stream().filter(each -> each.getName().startsWith(start)).toList();
+    }
+
+    /**
+     * Replaces the sources of imports, which must be in order of precedence.
+     *
+     * <p>Spring can only change one source at a time. If a property moves between two documents, a concurrent reader
+     * could then miss it. So a temporary source with all new values covers each import while its sources are swapped,
+     * and every lookup returns the old or the new value.
+     */
+    static void install(List<ImportedProperties> imports, MutablePropertySources target) {
+        List<PropertySource<?>> outdated = new ArrayList<>();
+        for (ImportedProperties each : imports) {
+            List<PropertySource<?>> old = each.installedIn(target);
+            CompositePropertySource cover = new CompositePropertySource(each.coverName());
+            each.sources.forEach(cover::addPropertySource);
+            target.addBefore(
+                    old.isEmpty() ? each.location.toString() : old.get(0).getName(), cover);
+            outdated.addAll(old);
+        }
+        for (int i = outdated.size() - 1; i >= 0; i--) {
+            target.remove(outdated.get(i).getName());
+        }
+        for (ImportedProperties each : imports) {
+            each.sources.forEach(source -> target.addBefore(each.location.toString(), source));
+            target.remove(each.coverName());
+        }
+    }
+
+    private String coverName() {
+        return location + " (changing)";
+    }
+
+    /** Omits the values. */
+    @Override
+    public String toString() {
+        return location.toString();
     }
 }

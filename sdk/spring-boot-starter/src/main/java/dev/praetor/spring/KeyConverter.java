@@ -1,80 +1,90 @@
 package dev.praetor.spring;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import dev.praetor.spring.Import.Format;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.env.PropertiesPropertySourceLoader;
-import org.springframework.boot.env.YamlPropertySourceLoader;
-import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
-import org.springframework.core.io.ByteArrayResource;
-import org.springframework.core.io.Resource;
 
 /**
- * Converts the keys under a prefix to Spring properties. Spring's own loaders parse the documents.
+ * Converts the keys of an import to property sources: one for each active document, and one for all single keys. It only
+ * orders them. Spring merges them as it does files, with its own rules for lists, maps and spellings.
  *
- * <p>Each document is a <em>layer</em>, and so are all single keys together. A later layer overrides an earlier one as a
- * separate property source would: whatever the spelling of the name, and a list as a whole. Merging the maps by name
- * would instead leave the tail of a longer list in place.
+ * <p>Where nothing but the alphabet would decide between two keys, the layout is an error.
  */
-record KeyConverter(String prefix, Environment environment) {
+record KeyConverter(Import location, Environment environment) {
 
-    private static final Pattern DOCUMENT = Pattern.compile("(?is)(.*/)?([^/]+)\\.(ya?ml|json|properties)");
-    private static final Pattern POSITION = Pattern.compile("line \\d+, column \\d+");
-    private static final Pattern LIST_INDEX = Pattern.compile("\\[\\d+].*");
-    private static final Pattern OUTSIDE_BRACKETS = Pattern.compile("(?:^|])[^\\[]*");
     private static final String PROFILE_DOCUMENT = "application-";
     private static final String ACTIVATE = "spring.config.activate.";
+    private static final Pattern OUTSIDE_BRACKETS = Pattern.compile("(?:^|])[^\\[]*");
+    private static final Pattern DOCUMENT_SYNTAX = Pattern.compile("^[{#]|^---|:\\s|=|\\R");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[\\w.-]+ *(:\\s|=)");
 
     /** Spring has already evaluated these when the keys are read. */
     private static final Pattern TOO_LATE =
-            Pattern.compile("spring\\.(profiles(\\..*)?|config\\.(import|activate\\..*))");
+            Pattern.compile("spring\\.(profiles|config\\.(import|activate))([.\\[].*)?");
 
-    /** @throws InvalidConfigException if a document is invalid or two keys set the same property */
-    Map<String, Object> convert(SortedMap<String, String> keys) {
-        List<Map<String, Object>> layers = new ArrayList<>();
-        Map<String, List<Map<String, Object>>> byProfile = new HashMap<>();
-        Map<String, Object> singles = new LinkedHashMap<>();
-        Map<String, String> keyByName = new HashMap<>();
+    /** An active document, which is conditional if it has {@code spring.config.activate} properties. */
+    private record Document(String key, boolean conditional, MapPropertySource source) {}
+
+    /**
+     * Returns the property sources in order of precedence.
+     *
+     * @throws InvalidConfigException if a document is invalid or the layout is ambiguous
+     */
+    List<PropertySource<?>> convert(SortedMap<String, String> keys) {
+        List<PropertySource<?>> sources = new ArrayList<>();
+        switch (location.format()) {
+            case TREE -> addTree(keys, sources);
+            case KEY_VALUE -> sources.add(singles(keys));
+            default ->
+                keys.forEach((key, text) ->
+                        load(key, location.format(), text).forEach(document -> sources.add(document.source())));
+        }
+        Collections.reverse(sources);
+        return List.copyOf(sources);
+    }
+
+    /** Adds the general documents, those of each profile, and then the single keys. */
+    private void addTree(SortedMap<String, String> keys, List<PropertySource<?>> sources) {
+        requireOwnLayout(keys);
+        List<Document> general = new ArrayList<>();
+        Map<String, List<Document>> byProfile = new LinkedHashMap<>();
+        profiles().forEach(profile -> byProfile.put(profile, new ArrayList<>()));
+        SortedMap<String, String> singles = new TreeMap<>();
         keys.forEach((key, text) -> {
-            String path = key.substring(prefix.length());
-            Matcher document = DOCUMENT.matcher(path);
-            if (document.matches() && document.group(2).startsWith(PROFILE_DOCUMENT)) {
-                String profile = document.group(2).substring(PROFILE_DOCUMENT.length());
-                if (profiles().contains(profile)) {
-                    byProfile.computeIfAbsent(profile, any -> new ArrayList<>()).addAll(load(key, document, text));
-                }
-            } else if (document.matches()) {
-                layers.addAll(load(key, document, text));
-            } else if (!key.endsWith("/")) {
-                String name = checked(key, path.replace('/', '.'));
-                String other = keyByName.put(canonical(name), key);
-                if (other != null) {
-                    throw new InvalidConfigException(other + " and " + key + " set the same property. Delete one.");
-                }
-                singles.put(name, withoutLineBreak(text));
+            Format format = Format.ofDocument(key);
+            if (format == null || isSingleKey(key, text)) {
+                singles.put(key, text);
+                return;
+            }
+            String stem = stem(key);
+            List<Document> rank = stem.startsWith(PROFILE_DOCUMENT)
+                    ? byProfile.get(stem.substring(PROFILE_DOCUMENT.length()))
+                    : general;
+            if (rank != null) {
+                rank.addAll(load(key, format, text));
             }
         });
-        profiles().forEach(profile -> layers.addAll(byProfile.getOrDefault(profile, List.of())));
-        layers.add(singles);
-        return merge(layers);
+        addUnambiguous(general, sources);
+        byProfile.values().forEach(documents -> addUnambiguous(documents, sources));
+        sources.add(singles(singles));
     }
 
     private List<String> profiles() {
@@ -82,66 +92,115 @@ record KeyConverter(String prefix, Environment environment) {
         return Arrays.asList(active.length > 0 ? active : environment.getDefaultProfiles());
     }
 
+    private String path(String key) {
+        return key.substring(location.prefix().length());
+    }
+
+    private static String stem(String document) {
+        return document.substring(document.lastIndexOf('/') + 1, document.lastIndexOf('.'));
+    }
+
+    /** A property's name can end like a document's, as in {@code logging.level.org.springframework.http.json}. */
+    private boolean isSingleKey(String key, String text) {
+        String value = withoutLineBreak(text);
+        return (stem(key).contains(".") || path(key).replace('/', '.').startsWith("logging.level."))
+                && !value.isBlank()
+                && !DOCUMENT_SYNTAX.matcher(value).find();
+    }
+
+    /** Rejects keys that look like Spring Cloud Consul's, because they would mean something else here. */
+    private void requireOwnLayout(SortedMap<String, String> keys) {
+        String remedy = " To keep Spring Cloud Consul's layout, import " + ConsulLayout.SCHEME + " instead.";
+        List<String> names =
+                keys.keySet().stream().filter(key -> !key.endsWith("/")).toList();
+        String data = location.prefix() + "data";
+        if (names.equals(List.of(data))
+                && ASSIGNMENT.matcher(keys.getOrDefault(data, "")).find()) {
+            throw new InvalidConfigException(data + " looks like a document, but has no extension. Rename it to"
+                    + " application.yml or application.properties." + remedy);
+        }
+        String application = environment.getProperty("spring.application.name", "application");
+        List<String> variants = names.stream()
+                .filter(key -> Format.ofDocument(key) != null && !stem(key).startsWith(PROFILE_DOCUMENT))
+                .filter(key ->
+                        stem(key).startsWith(application + "-") || stem(key).contains(","))
+                .toList();
+        if (!variants.isEmpty()) {
+            throw new InvalidConfigException(String.join(" and ", variants) + " would apply under every profile. Name a"
+                    + " profile's document application-PROFILE, and give other documents a name that does not look like"
+                    + " one." + remedy);
+        }
+    }
+
+    /** Adds documents of equal rank. One key may override another only with a conditional document. */
+    private static void addUnambiguous(List<Document> documents, List<PropertySource<?>> sources) {
+        record Setting(Document document, String value) {}
+        Map<String, Setting> settings = new HashMap<>();
+        for (Document document : documents) {
+            for (String name : document.source().getPropertyNames()) {
+                String value = String.valueOf(document.source().getProperty(name));
+                Setting other = settings.put(canonical(name), new Setting(document, value));
+                if (other != null
+                        && !other.document().key().equals(document.key())
+                        && !other.value().equals(value)
+                        && (other.document().conditional() || !document.conditional())) {
+                    throw new InvalidConfigException(other.document().key() + " and " + document.key() + " both set "
+                            + name + ", and neither takes precedence. Remove it from one, or name a profile's document"
+                            + " application-PROFILE.");
+                }
+            }
+            sources.add(document.source());
+        }
+    }
+
+    private PropertySource<?> singles(SortedMap<String, String> keys) {
+        Map<String, Object> properties = new LinkedHashMap<>();
+        Map<String, String> keyByName = new HashMap<>();
+        keys.forEach((key, text) -> {
+            if (!key.endsWith("/")) {
+                String name = checked(key, path(key).replace('/', '.'));
+                String other = keyByName.put(canonical(name), key);
+                if (other != null) {
+                    throw new InvalidConfigException(other + " and " + key + " set the same property. Delete one.");
+                }
+                properties.put(name, withoutLineBreak(text));
+            }
+        });
+        return source("single keys", properties);
+    }
+
     /** Removes the line break that {@code echo} or an editor adds to a single line. */
     private static String withoutLineBreak(String text) {
-        String bare = withoutByteOrderMark(text);
+        String bare = DocumentParser.withoutByteOrderMark(text);
         List<String> lines = bare.lines().limit(2).toList();
         return lines.size() == 1 ? lines.get(0) : bare;
     }
 
-    private static String withoutByteOrderMark(String text) {
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    }
-
-    /** Returns a layer for each active document in a key. Its directory is the start of the property names. */
-    private List<Map<String, Object>> load(String key, Matcher document, String text) {
-        String directory = Objects.requireNonNullElse(document.group(1), "").replace('/', '.');
-        List<Map<String, Object>> layers = new ArrayList<>();
-        for (PropertySource<?> source : parse(key, document.group(3), text)) {
-            if (!isActive(key, source)) {
-                continue;
+    /** Returns the active documents in a key. Its directory is the start of the property names. */
+    private List<Document> load(String key, Format format, String text) {
+        String path = path(key);
+        String directory = path.substring(0, path.lastIndexOf('/') + 1).replace('/', '.');
+        List<MapPropertySource> parsed = DocumentParser.parse(key, format, text);
+        List<Document> documents = new ArrayList<>();
+        for (int i = 0; i < parsed.size(); i++) {
+            Map<String, Object> all = parsed.get(i).getSource();
+            if (isActive(key, parsed.get(i))) {
+                Map<String, Object> properties = new LinkedHashMap<>();
+                all.forEach((name, value) -> {
+                    if (!canonical(name).startsWith(ACTIVATE)) {
+                        properties.put(checked(key, directory + name), value);
+                    }
+                });
+                String part = i == 0 ? path : path + " #" + i;
+                documents.add(new Document(key, properties.size() < all.size(), source(part, properties)));
             }
-            Map<String, Object> layer = new LinkedHashMap<>();
-            for (String name : ((EnumerablePropertySource<?>) source).getPropertyNames()) {
-                // Spring gives this name to a YAML document that is a list or plain text.
-                if (root(name).equals("document") && !text.contains("document")) {
-                    throw new InvalidConfigException(key + " is not a mapping. Write lines such as \"name: value\".");
-                }
-                if (!name.startsWith(ACTIVATE)) {
-                    layer.put(checked(key, directory + name), Objects.requireNonNullElse(source.getProperty(name), ""));
-                }
-            }
-            layers.add(layer);
         }
-        return layers;
+        return documents;
     }
 
-    private static List<PropertySource<?>> parse(String key, String extension, String text) {
-        if (text.indexOf('\uFFFD') >= 0 || text.indexOf('\0') >= 0) {
-            throw new InvalidConfigException(key + " is not UTF-8 text. Convert the file and store it again.");
-        }
-        String bare = withoutByteOrderMark(text);
-        String readable = extension.equalsIgnoreCase("json") ? jsonAsYaml(bare) : bare;
-        Resource resource = new ByteArrayResource(readable.getBytes(StandardCharsets.UTF_8), key);
-        try {
-            return extension.equalsIgnoreCase("properties")
-                    ? new PropertiesPropertySourceLoader().load(key, resource, StandardCharsets.UTF_8)
-                    : new YamlPropertySourceLoader().load(key, resource);
-        } catch (IOException | RuntimeException | StackOverflowError invalid) {
-            // The parser's message quotes the document. The overflow comes from an alias that contains itself.
-            String position = POSITION.matcher(String.valueOf(invalid.getMessage()))
-                    .results()
-                    .reduce((first, last) -> last)
-                    .map(found -> " at " + found.group())
-                    .orElse("");
-            throw new InvalidConfigException(
-                    key + " cannot be parsed" + position + ". Check it for syntax errors and duplicate names.");
-        }
-    }
-
-    /** The YAML parser reads all JSON, except for indentation with tabs and an escaped slash. */
-    private static String jsonAsYaml(String json) {
-        return json.replace('\t', ' ').replaceAll("(\\\\\\\\)|\\\\(/)", "$1$2");
+    private MapPropertySource source(String part, Map<String, Object> properties) {
+        return new OriginTrackedMapPropertySource(
+                ImportedProperties.sourceName(location, part), Collections.unmodifiableMap(properties), true);
     }
 
     private boolean isActive(String key, PropertySource<?> document) {
@@ -155,38 +214,19 @@ record KeyConverter(String prefix, Environment environment) {
                     .orElseGet(() -> current);
             return platform == current && (profiles.length == 0 || environment.matchesProfiles(profiles));
         } catch (RuntimeException invalid) {
-            throw new InvalidConfigException(key + " has an invalid condition: " + invalid.getMessage());
+            throw new InvalidConfigException(key + " has an invalid condition under spring.config.activate.");
         }
     }
 
     private static String checked(String key, String name) {
-        if (TOO_LATE.matcher(root(name)).matches()) {
+        if (TOO_LATE.matcher(canonical(name)).matches()) {
             throw new InvalidConfigException(key + " sets " + name + ", which has no effect in an imported key. Set"
                     + " profiles and imports in the application, and conditions in a document.");
         }
         return name;
     }
 
-    private static Map<String, Object> merge(List<Map<String, Object>> layers) {
-        Map<String, Object> merged = new LinkedHashMap<>();
-        Set<String> overridden = new HashSet<>();
-        for (int i = layers.size() - 1; i >= 0; i--) {
-            layers.get(i).forEach((name, value) -> {
-                if (!overridden.contains(root(name))) {
-                    merged.put(name, value);
-                }
-            });
-            layers.get(i).keySet().forEach(name -> overridden.add(root(name)));
-        }
-        return Collections.unmodifiableMap(merged);
-    }
-
-    /** Returns the canonical name of the list that a property is part of, or else of the property. */
-    private static String root(String name) {
-        return LIST_INDEX.matcher(canonical(name)).replaceFirst("");
-    }
-
-    /** As in Spring, case, hyphens and underscores matter only inside brackets, and {@code a.0} is {@code a[0]}. */
+    /** Returns the same string for different spellings of a name. Only used to find mistakes. */
     private static String canonical(String name) {
         return OUTSIDE_BRACKETS
                 .matcher(name)

@@ -8,18 +8,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.annotation.Validated;
 
@@ -35,8 +37,15 @@ final class LiveBindings {
 
     private static final Log LOG = LogFactory.getLog(LiveBindings.class);
 
+    /** The starter's own properties that it reads through {@link Live}. */
+    private static final List<String> LIVE_SETTINGS =
+            List.of("praetor.discovery.exclude", "praetor.discovery.services");
+
     private final ConfigurableApplicationContext context;
     private final PropertiesBinder binder;
+
+    @GuardedBy("this")
+    private final LogLevels logLevels;
 
     @GuardedBy("this")
     private final Map<Class<?>, Holder> holders = new HashMap<>();
@@ -56,8 +65,21 @@ final class LiveBindings {
         }
     }
 
+    /** The second phase of a change, and the prefixes whose objects it does and does not update. */
+    private static final class Plan {
+        private final List<Runnable> updates = new ArrayList<>();
+        private final List<String> live = new ArrayList<>(LIVE_SETTINGS);
+        private final List<String> fixed = new ArrayList<>();
+
+        void update(String prefix, Runnable update) {
+            live.add(prefix);
+            updates.add(update);
+        }
+    }
+
     LiveBindings(ConfigurableApplicationContext context) {
         this.context = context;
+        this.logLevels = new LogLevels(context);
         this.binder = new PropertiesBinder(context);
     }
 
@@ -90,75 +112,103 @@ final class LiveBindings {
     }
 
     /**
-     * Replaces imports, and returns the names of the properties that have changed.
+     * Replaces imports, which must be in order of precedence.
      *
      * @throws InvalidConfigException if a value is invalid; nothing has changed then
      */
-    Set<String> apply(Collection<ImportedProperties> imports) {
-        // This may create lazy beans, which may wait for a thread that needs the lock.
-        return apply(imports, ConfigurationPropertiesBean.getAll(context).values());
+    AppliedChange apply(List<ImportedProperties> imports) {
+        // These may create lazy beans, which may wait for a thread that needs the lock.
+        Collection<ConfigurationPropertiesBean> beans =
+                ConfigurationPropertiesBean.getAll(context).values();
+        InjectedValues values = new InjectedValues(context.getBeanFactory());
+        SourceWrapper wrapper = new SourceWrapper(context);
+        return apply(imports.stream().map(each -> each.map(wrapper)).toList(), beans, values);
     }
 
-    private synchronized Set<String> apply(
-            Collection<ImportedProperties> imports, Collection<ConfigurationPropertiesBean> beans) {
+    private synchronized AppliedChange apply(
+            List<ImportedProperties> imports, Collection<ConfigurationPropertiesBean> beans, InjectedValues values) {
         ConfigurableEnvironment environment = context.getEnvironment();
         Change change = Change.of(environment, imports);
-        List<Runnable> updates = new ArrayList<>();
+        Plan plan = new Plan();
         try {
+            if (change.affects(LogLevels.PREFIX)) {
+                plan.update(LogLevels.PREFIX, logLevels.prepare(change));
+            }
             for (Holder holder : holders.values()) {
-                if (change.affects(PropertiesBinder.settings(holder.target).prefix())) {
+                String prefix = PropertiesBinder.settings(holder.target).prefix();
+                if (change.affects(prefix)) {
                     Object value = binder.create(holder.target, change.after());
-                    updates.add(() -> holder.value = value);
+                    plan.update(prefix, () -> holder.value = value);
                 }
             }
             for (ConfigurationPropertiesBean bean : beans) {
                 if (change.affects(bean.getAnnotation().prefix())) {
-                    updates.add(prepare(bean, change));
+                    prepare(bean, change, plan);
                 }
             }
         } catch (BindException invalid) {
-            throw new InvalidConfigException(PropertiesBinder.describe(invalid));
+            throw PropertiesBinder.describe(invalid);
         }
-        imports.forEach(source -> environment.getPropertySources().replace(source.getName(), source));
-        updates.forEach(Runnable::run);
-        return change.names();
+        values.validate(change);
+        imports.forEach(each -> warnAboutLostWrapper(each, environment));
+        ImportedProperties.install(imports, environment.getPropertySources());
+        plan.updates.forEach(Runnable::run);
+        return new AppliedChange(change, PropertyNames.of(plan.live), PropertyNames.of(plan.fixed), values.fixed());
     }
 
-    /**
-     * Validates a change for a bean, and returns the update. Immutable beans and Spring's own are validated too, because
-     * an invalid value must not enter the last known copy.
-     */
-    private Runnable prepare(ConfigurationPropertiesBean bean, Change change) {
+    /** Validates a change for a bean, and plans its update. Beans that cannot be updated are validated too. */
+    private void prepare(ConfigurationPropertiesBean bean, Change change, Plan plan) {
         Object instance = Objects.requireNonNull(bean.getInstance());
         Class<?> type = ClassUtils.getUserClass(instance);
-        // A class without the annotation is a third party's, such as a connection pool, and may be unsafe to create.
-        if (!isAnnotated(type)) {
-            return () -> {};
-        }
+        String prefix = bean.getAnnotation().prefix();
         BindMethod method = Objects.requireNonNullElse(bean.asBindTarget().getBindMethod(), BindMethod.JAVA_BEAN);
         Bindable<?> target = Bindable.of(type)
                 .withAnnotations(bean.asBindTarget().getAnnotations())
                 .withBindMethod(method);
-        Object before;
-        try {
-            before = binder.create(target, context.getEnvironment());
-        } catch (BindException needsOtherBeans) {
-            return () -> LOG.warn("The bean " + bean.getName() + " keeps its values until the next start, because it"
-                    + " cannot be created from properties alone.");
+        // A class without the annotation is a third party's, such as a connection pool, and may be unsafe to create.
+        Object before = isAnnotated(type) ? createIfPossible(target, change.before()) : null;
+        if (before == null) {
+            binder.convertSetterValues(target, change);
+            plan.fixed.add(prefix);
+            return;
         }
         Object after = binder.create(target, change.after());
-        if (method == BindMethod.VALUE_OBJECT || type.getName().startsWith("org.springframework.")) {
-            return () -> {};
-        }
-        return () -> {
-            try {
-                BeanUpdater.update(instance, before, after);
-            } catch (RuntimeException failure) {
-                LOG.warn("The bean " + bean.getName()
-                        + " rejected values that a new instance accepts, and may have only"
-                        + " some of them (" + failure.getClass().getName() + "). Inject Live<" + type.getSimpleName()
-                        + "> instead.");
+        if (method == BindMethod.VALUE_OBJECT) {
+            // Scanning creates a bean even for a record that the application reads only through Live.
+            if (context.getBeanFactory().getDependentBeans(bean.getName()).length > 0) {
+                plan.fixed.add(prefix);
             }
-        };
+        } else if (type.getName().startsWith("org.springframework.")) {
+            plan.fixed.add(prefix);
+        } else {
+            plan.update(prefix, () -> {
+                try {
+                    BeanUpdater.update(instance, before, after);
+                } catch (RuntimeException failure) {
+                    plan.fixed.add(prefix);
+                    LOG.warn("The bean " + bean.getName() + " rejected values that a new instance accepts, and may have"
+                            + " only some of them (" + failure.getClass().getName() + "). Inject Live<"
+                            + type.getSimpleName() + "> instead.");
+                }
+            });
+        }
+    }
+
+    private @Nullable Object createIfPossible(Bindable<?> target, ConfigurableEnvironment environment) {
+        try {
+            return binder.create(target, environment);
+        } catch (BindException needsOtherBeans) {
+            return null;
+        }
+    }
+
+    private static void warnAboutLostWrapper(ImportedProperties imported, ConfigurableEnvironment environment) {
+        for (PropertySource<?> old : imported.installedIn(environment.getPropertySources())) {
+            if (!(old instanceof OriginTrackedMapPropertySource)
+                    && imported.sources().stream().anyMatch(OriginTrackedMapPropertySource.class::isInstance)) {
+                LOG.warn(old.getClass().getName() + " had wrapped " + old.getName() + ". The new values bypass it until"
+                        + " the next start.");
+            }
+        }
     }
 }

@@ -57,12 +57,18 @@ public final class PraetorAutoConfiguration {
         }
 
         @Bean
+        ConfigReports praetorConfigReports(PraetorClient client) {
+            return new ConfigReports(client);
+        }
+
+        @Bean
         ConfigRefresher praetorConfigRefresher(
                 ConfigurableApplicationContext context,
                 PraetorClient client,
                 PraetorProperties properties,
-                LiveBindings bindings) {
-            return new ConfigRefresher(context, client, properties, bindings);
+                LiveBindings bindings,
+                ConfigReports reports) {
+            return new ConfigRefresher(context, client, properties, bindings, reports);
         }
 
         @Bean

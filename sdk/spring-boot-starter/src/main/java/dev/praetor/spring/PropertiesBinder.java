@@ -1,11 +1,15 @@
 package dev.praetor.spring;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.beans.BeanInstantiationException;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
@@ -22,6 +26,7 @@ import org.springframework.boot.context.properties.bind.handler.IgnoreTopLevelCo
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.boot.convert.ApplicationConversionService;
@@ -34,6 +39,7 @@ import org.springframework.format.support.FormattingConversionService;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
 import org.springframework.validation.Validator;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
@@ -61,14 +67,44 @@ final class PropertiesBinder {
 
     /** @throws BindException if a value is invalid */
     Object create(Bindable<?> target, ConfigurableEnvironment environment) {
-        Binder binder = new Binder(
+        return binder(environment).bindOrCreate(settings(target).prefix(), target, handler(target));
+    }
+
+    /**
+     * Converts the changed values that a JavaBean's setters would receive, without creating the bean.
+     *
+     * @throws BindException if a value has the wrong type
+     */
+    void convertSetterValues(Bindable<?> target, Change change) {
+        if (settings(target).ignoreInvalidFields()) {
+            return;
+        }
+        ConfigurationPropertyName prefix =
+                ConfigurationPropertyName.of(settings(target).prefix());
+        Binder binder = binder(change.after());
+        for (String changed : change.names()) {
+            ConfigurationPropertyName name = ConfigurationPropertyName.adapt(changed, '.');
+            if (prefix.isParentOf(name)) {
+                String setter = "set" + name.getLastElement(ConfigurationPropertyName.Form.UNIFORM);
+                List<Method> setters = Stream.of(target.getType().toClass().getMethods())
+                        .filter(method -> method.getName().equalsIgnoreCase(setter) && method.getParameterCount() == 1)
+                        .toList();
+                if (setters.size() == 1
+                        && BeanUtils.isSimpleValueType(setters.get(0).getParameterTypes()[0])) {
+                    binder.bind(name, Bindable.of(setters.get(0).getParameterTypes()[0]));
+                }
+            }
+        }
+    }
+
+    private Binder binder(ConfigurableEnvironment environment) {
+        return new Binder(
                 ConfigurationPropertySources.from(environment.getPropertySources()),
                 new PropertySourcesPlaceholdersResolver(environment),
                 converters.get(),
                 context.getBeanFactory()::copyRegisteredEditorsTo,
                 null,
                 null);
-        return binder.bindOrCreate(settings(target).prefix(), target, handler(target));
     }
 
     private List<ConversionService> findConverters() {
@@ -120,28 +156,47 @@ final class PropertiesBinder {
     }
 
     /** Explains a failure without Spring's nested messages, which quote the value. */
-    static String describe(BindException failure) {
+    static InvalidConfigException describe(BindException failure) {
         for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof BindValidationException invalid) {
-                return invalid.getValidationErrors().getAllErrors().stream()
-                        .map(error -> error.getObjectName()
-                                + (error instanceof FieldError field ? "." + field.getField() : "") + " "
-                                + Objects.requireNonNullElse(error.getDefaultMessage(), "is invalid"))
-                        .sorted()
-                        .collect(Collectors.joining("; ", "", "."));
+                List<ObjectError> errors = invalid.getValidationErrors().getAllErrors();
+                return new InvalidConfigException(
+                        describe(errors, error -> true), describe(errors, PropertiesBinder::omitsValue));
             }
             if (cause instanceof UnboundConfigurationPropertiesException unknown) {
-                return "Unknown properties or gaps in a list: "
+                return new InvalidConfigException("Unknown properties or gaps in a list: "
                         + unknown.getUnboundProperties().stream()
                                 .map(property -> property.getName().toString())
-                                .collect(Collectors.joining(", ", "", "."));
+                                .collect(Collectors.joining(", ", "", ".")));
             }
             if (cause instanceof BeanInstantiationException rejected && rejected.getCause() != null) {
-                return failure.getName() + " was rejected: "
-                        + rejected.getCause().getMessage();
+                return new InvalidConfigException(
+                        failure.getName() + " was rejected: "
+                                + rejected.getCause().getMessage(),
+                        failure.getName() + " was rejected by its constructor. The application's log has the reason.");
             }
         }
-        return failure.getMessage() + ".";
+        return new InvalidConfigException(failure.getMessage() + ".");
+    }
+
+    private static String describe(List<ObjectError> errors, Predicate<ObjectError> withMessage) {
+        return errors.stream()
+                .map(error -> error.getObjectName()
+                        + (error instanceof FieldError field ? "." + field.getField() : "") + " "
+                        + Objects.requireNonNullElse(
+                                withMessage.test(error) ? error.getDefaultMessage() : null, "is invalid"))
+                .sorted()
+                .collect(Collectors.joining("; ", "", "."));
+    }
+
+    /** An application's own validator may quote any value, and a standard constraint only the one that it rejects. */
+    private static boolean omitsValue(ObjectError error) {
+        if (!(error instanceof FieldError field)
+                || !ClassUtils.isPresent("jakarta.validation.constraints." + field.getCode(), null)) {
+            return false;
+        }
+        String value = String.valueOf(field.getRejectedValue());
+        return value.isBlank() || !String.valueOf(field.getDefaultMessage()).contains(value);
     }
 
     /** A separate class, because the application may not have Bean Validation. */

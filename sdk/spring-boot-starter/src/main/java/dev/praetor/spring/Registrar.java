@@ -81,6 +81,7 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
             if (service != null) {
                 registration = client.services().register(service);
                 LOG.info("This instance of " + service.name() + " has the service ID " + registration.id());
+                context.getBean(ConfigReports.class).setServiceId(registration.id());
             }
         }
     }
@@ -170,6 +171,7 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
         if (registration == null) {
             return false;
         }
+        context.getBean(ConfigReports.class).setServiceId(null);
         registration.close();
         registration = null;
         return true;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -14,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
 final class KeyConverterTest {
@@ -24,6 +27,8 @@ final class KeyConverterTest {
     }
 
     record Database(Mode mode, Duration keep, Duration timeout, boolean audit, LocalDate since, List<String> hosts) {}
+
+    record Layered(List<String> hosts, int maxSize, String zone, int kept, Map<String, Integer> m) {}
 
     private final MockEnvironment environment = new MockEnvironment();
 
@@ -35,13 +40,27 @@ final class KeyConverterTest {
         return keys;
     }
 
+    private List<PropertySource<?>> sources(String... keysAndValues) {
+        return new KeyConverter(new Import("app/", false), environment).convert(keys(keysAndValues));
+    }
+
+    private Binder binder(String... keysAndValues) {
+        return new Binder(ConfigurationPropertySources.from(sources(keysAndValues)));
+    }
+
     private Map<String, Object> convert(String... keysAndValues) {
-        return new KeyConverter("app/", environment).convert(keys(keysAndValues));
+        Map<String, Object> properties = new HashMap<>();
+        for (PropertySource<?> source : sources(keysAndValues)) {
+            for (String name : ((MapPropertySource) source).getPropertyNames()) {
+                properties.putIfAbsent(name, source.getProperty(name));
+            }
+        }
+        return properties;
     }
 
     @Test
     void bindsKeysAndDocumentsBySpringsRules() {
-        Map<String, Object> properties = convert(
+        Binder binder = binder(
                 "db/", "",
                 "db/mode", "read-only\n",
                 "db.keep", "7d",
@@ -51,9 +70,7 @@ final class KeyConverterTest {
                 "application.yml", "db: {audit: on}",
                 "legacy.properties", "db.since=2026-01-31");
 
-        assertThat(new Binder(new MapConfigurationPropertySource(properties))
-                        .bind("db", Database.class)
-                        .get())
+        assertThat(binder.bind("db", Database.class).get())
                 .isEqualTo(new Database(
                         Mode.READ_ONLY,
                         Duration.ofDays(7),
@@ -73,13 +90,51 @@ final class KeyConverterTest {
     void laterLayerReplacesAListAndAnySpelling() {
         environment.setActiveProfiles("prod", "eu");
 
+        assertThat(binder(
+                                "application.yml", "{hosts: [a, b, c], maxSize: 1, zone: none, kept: 1, m: {'[A]': 1}}",
+                                "application-prod.yml", "{hosts: [p], zone: prod, m: {'[a]': 2}}",
+                                "application-eu.properties", "zone=eu",
+                                "application-dev.yml", "{ not even valid",
+                                "max-size", "2")
+                        .bindOrCreate("", Layered.class))
+                .isEqualTo(new Layered(List.of("p"), 2, "eu", 1, Map.of("A", 1, "a", 2)));
+    }
+
+    @Test
+    void nameThatEndsLikeADocumentCanBeAProperty() {
         assertThat(convert(
-                        "application.yml", "{hosts: [a, b, c], maxSize: 1, zone: none, kept: 1, m: {'[A]': 1}}",
-                        "application-prod.yml", "{hosts: [p], zone: prod, m: {'[a]': 2}}",
-                        "application-eu.properties", "zone=eu",
-                        "application-dev.yml", "{ not even valid",
-                        "max-size", "2"))
-                .isEqualTo(Map.of("hosts[0]", "p", "max-size", "2", "zone", "eu", "kept", 1, "m[A]", 1, "m[a]", 2));
+                        "logging.level.org.springframework.http.converter.json", "DEBUG\n",
+                        "logging/level/shop/config.properties", "WARN",
+                        "shop.v2.yml", "a: b"))
+                .isEqualTo(Map.of(
+                        "logging.level.org.springframework.http.converter.json", "DEBUG",
+                        "logging.level.shop.config.properties", "WARN",
+                        "a", "b"));
+    }
+
+    @Test
+    void readsAnyCharacterInProperties() {
+        assertThat(convert("a.properties", "größe=日本😀\nescaped=\\ü\npath=c:\\\\ü\ncode=\\u00fc$1"))
+                .isEqualTo(Map.of("größe", "日本😀", "escaped", "ü", "path", "c:\\ü", "code", "ü$1"));
+    }
+
+    @Test
+    void ambiguousLayoutNamesTheKeys() {
+        environment.setProperty("spring.application.name", "shop");
+
+        assertThatThrownBy(() -> convert("shop-dev.yml", "a: 1", "shop-prod.yml", "b: 2"))
+                .hasMessageContaining("app/shop-dev.yml and app/shop-prod.yml would apply under every profile");
+        assertThatThrownBy(() -> convert("db-dev.yml", "maxSize: 1", "db-prod.yml", "max-size: 2"))
+                .hasMessageContaining("app/db-dev.yml and app/db-prod.yml both set max-size");
+        assertThatThrownBy(() -> convert("data", "color: blue")).hasMessageContainingAll("app/data", "praetor-consul:");
+        assertThat(convert(
+                        "a.yml",
+                        "{x: 1, y: 1}",
+                        "b.yml",
+                        "x: 1",
+                        "c.yml",
+                        "{spring.config.activate.on-profile: default, y: 2}"))
+                .isEqualTo(Map.of("x", 1, "y", 2));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.praetor.spring;
 
+import static dev.praetor.spring.LastKnownConfig.Copy.VALIDATED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,20 +22,35 @@ final class LastKnownConfigTest {
         LastKnownConfig copy = new LastKnownConfig(directory.resolve("new"), new Import("app/", true));
         SortedMap<String, String> keys = KeyConverterTest.keys("a b=c", " #日本\n\\u\r\n", "empty", "");
 
-        copy.write(KeyConverterTest.keys("old", "1"));
-        copy.write(keys);
+        copy.write(VALIDATED, KeyConverterTest.keys("old", "1"));
+        copy.write(VALIDATED, keys);
 
-        assertThat(copy.read()).isEqualTo(keys);
+        assertThat(copy.read(VALIDATED)).isEqualTo(keys);
         assertThat(directory.resolve("new").toFile().list()).hasSize(1);
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy.file())))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy.file(VALIDATED))))
                 .isEqualTo("rw-------");
+    }
+
+    @Test
+    void remembersABoundedNumberOfSuspectsUntilOneSucceeds() throws IOException {
+        LastKnownConfig copy = new LastKnownConfig(directory, new Import("app/", true));
+        for (int i = 0; i < 20; i++) {
+            copy.setSuspect(KeyConverterTest.keys("a", "v" + i), true);
+        }
+        copy.write(VALIDATED, KeyConverterTest.keys("a", "v17"));
+
+        assertThat(copy.suspicion(KeyConverterTest.keys("a", "v0"))).isZero();
+        assertThat(copy.suspicion(KeyConverterTest.keys("a", "v17"))).isZero();
+        assertThat(copy.suspicion(KeyConverterTest.keys("a", "v18")))
+                .isPositive()
+                .isLessThan(copy.suspicion(KeyConverterTest.keys("a", "v19")));
     }
 
     @Test
     void emptiedFileIsNotAnEmptyConfiguration() throws IOException {
         LastKnownConfig copy = new LastKnownConfig(directory, new Import("app/", false));
-        Files.createFile(copy.file());
+        Files.createFile(copy.file(VALIDATED));
 
-        assertThatThrownBy(copy::read).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> copy.read(VALIDATED)).hasMessageContaining("is damaged");
     }
 }

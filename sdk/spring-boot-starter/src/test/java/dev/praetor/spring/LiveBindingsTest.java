@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Pattern;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,10 +30,12 @@ final class LiveBindingsTest {
     record Pool(
             @DefaultValue("1") int min,
             @DefaultValue("5") @Max(100) int max,
+
+            @Pattern(regexp = "[a-z]*", message = "is ${validatedValue}")
             String label) {
         Pool {
             if (min > max) {
-                throw new IllegalArgumentException("min exceeds max");
+                throw new IllegalArgumentException("min exceeds max: " + min);
             }
         }
     }
@@ -97,7 +101,7 @@ final class LiveBindingsTest {
 
     @BeforeEach
     void start() {
-        context.getEnvironment().getPropertySources().addLast(ImportedProperties.empty(LOCATION));
+        context.getEnvironment().getPropertySources().addLast(new ImportAnchor(LOCATION));
         context.getEnvironment()
                 .getPropertySources()
                 .addLast(new MapPropertySource("file", Map.of("pool.label", "${team:nobody}")));
@@ -113,8 +117,10 @@ final class LiveBindingsTest {
     }
 
     private Set<String> apply(String... keysAndValues) {
-        return bindings.apply(List.of(
-                ImportedProperties.of(LOCATION, KeyConverterTest.keys(keysAndValues), context.getEnvironment())));
+        return bindings.apply(List.of(ImportedProperties.of(
+                        LOCATION, KeyConverterTest.keys(keysAndValues), context.getEnvironment())))
+                .change()
+                .names();
     }
 
     @Test
@@ -141,6 +147,43 @@ final class LiveBindingsTest {
     void changeFollowsPlaceholders() {
         assertThat(apply("team", "red")).containsExactly("pool.label", "team");
         assertThat(pool.get().label()).isEqualTo("red");
+    }
+
+    @Test
+    void documentThatShortensAListChangesIt() {
+        apply("application.yml", "shop.regions: [eu, us]");
+        apply("application.yml", "shop.regions: [eu, us]", "application-default.yml", "shop.regions: [eu]");
+
+        assertThat(shop.getRegions()).containsExactly("eu");
+    }
+
+    @Test
+    void readerNeverMissesAPropertyThatMovesBetweenDocuments() {
+        apply("a.yml", "color: red");
+        CompletableFuture<?> moves = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 200; i++) {
+                apply(i % 2 == 0 ? "b.yml" : "a.yml", "color: red");
+            }
+        });
+
+        while (!moves.isDone()) {
+            assertThat(context.getEnvironment().getProperty("color")).isEqualTo("red");
+        }
+        moves.join();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        pool/max   | 101     | pool.max must be less than or equal to 100
+        pool/min   | 77      | pool was rejected by its constructor
+        pool/label | hunter2 | pool.label is invalid
+        """)
+    void summaryOmitsMessagesThatMayQuoteAValue(String key, String value, String summary) {
+        assertThatThrownBy(() -> apply(key, value))
+                .isInstanceOfSatisfying(
+                        InvalidConfigException.class,
+                        invalid ->
+                                assertThat(invalid.summary()).contains(summary).doesNotContain(value));
     }
 
     @ParameterizedTest

@@ -43,6 +43,12 @@ class TestApplication {
         return run(application, properties);
     }
 
+    static ConfigurableApplicationContext runWith(Class<?> beans, String... properties) {
+        SpringApplication application = new SpringApplication(TestApplication.class, beans);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        return run(application, properties);
+    }
+
     static ConfigurableApplicationContext runWeb(String... properties) {
         return run(new SpringApplication(TestApplication.class, Everything.class), properties);
     }

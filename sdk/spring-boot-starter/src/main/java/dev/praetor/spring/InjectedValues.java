@@ -1,0 +1,124 @@
+package dev.praetor.spring;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** The {@code @Value} fields and parameters of the application's beans, at one point in time. */
+final class InjectedValues {
+
+    /** @param fixed whether the bean keeps its value, unless something refreshes it */
+    private record Injection(String expression, TypeDescriptor type, boolean fixed) {}
+
+    private final ConfigurableListableBeanFactory beans;
+    private final List<Injection> injections = new ArrayList<>();
+
+    InjectedValues(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+        for (String name : beans.getBeanDefinitionNames()) {
+            try {
+                scan(name);
+            } catch (RuntimeException | LinkageError uninspectable) {
+                // The class refers to an optional library that is missing.
+            }
+        }
+    }
+
+    private void scan(String name) {
+        BeanDefinition definition = beans.getMergedBeanDefinition(name);
+        Object singleton = beans.getSingleton(name);
+        boolean fixed = singleton != null || "refresh".equals(definition.getScope());
+        if (definition instanceof RootBeanDefinition root && root.getResolvedFactoryMethod() != null) {
+            addParameters(root.getResolvedFactoryMethod(), fixed);
+        }
+        // For a scoped proxy this is the class of its factory, so only the scoped bean itself is found.
+        Class<?> found = singleton != null ? singleton.getClass() : beans.getType(name, false);
+        if (found == null || found.getName().startsWith("org.springframework.")) {
+            return;
+        }
+        Class<?> type = ClassUtils.getUserClass(found);
+        ReflectionUtils.doWithFields(type, field -> {
+            if (field.isAnnotationPresent(Value.class)) {
+                add(new TypeDescriptor(field), fixed);
+            }
+        });
+        Stream.of(type.getDeclaredConstructors()).forEach(constructor -> addParameters(constructor, fixed));
+        ReflectionUtils.doWithMethods(
+                type,
+                method -> addParameters(method, fixed),
+                method -> !method.isAnnotationPresent(Bean.class) && isInjected(method));
+    }
+
+    /** Excludes handler methods, whose parameters are resolved for each request. */
+    private static boolean isInjected(Method method) {
+        return Stream.of(method.getAnnotations())
+                .map(annotation -> annotation.annotationType().getSimpleName())
+                .anyMatch(List.of("Value", "Autowired", "Inject")::contains);
+    }
+
+    private void addParameters(Executable executable, boolean fixed) {
+        Value shared = executable.getAnnotation(Value.class);
+        for (int i = 0; i < executable.getParameterCount(); i++) {
+            MethodParameter parameter = MethodParameter.forExecutable(executable, i);
+            if (parameter.hasParameterAnnotation(Value.class)) {
+                add(new TypeDescriptor(parameter), fixed);
+            } else if (shared != null) {
+                injections.add(new Injection(shared.value(), new TypeDescriptor(parameter), fixed));
+            }
+        }
+    }
+
+    private void add(TypeDescriptor type, boolean fixed) {
+        Value value = type.getAnnotation(Value.class);
+        if (value != null) {
+            injections.add(new Injection(value.value(), type, fixed));
+        }
+    }
+
+    /** Returns the properties whose values beans keep. */
+    PropertyNames fixed() {
+        return PropertyNames.ofPlaceholders(
+                injections.stream().filter(Injection::fixed).map(Injection::expression));
+    }
+
+    /** @throws InvalidConfigException if the change removes a value that a bean needs, or gives it the wrong type */
+    void validate(Change change) {
+        for (Injection injection : injections) {
+            PropertyNames used = PropertyNames.ofPlaceholders(Stream.of(injection.expression()));
+            List<String> changed =
+                    change.names().stream().filter(used::includes).toList();
+            if (!changed.isEmpty() && !accepts(injection, change.after()) && accepts(injection, change.before())) {
+                throw new InvalidConfigException(String.join(", ", changed) + " must be set to a valid "
+                        + injection.type().getType().getSimpleName() + ", because a bean injects it with @Value.");
+            }
+        }
+    }
+
+    /** Converts only simple types and evaluates no expression, because either could have side effects. */
+    private boolean accepts(Injection injection, Environment environment) {
+        Class<?> type = injection.type().getType();
+        try {
+            String text = environment.resolveRequiredPlaceholders(injection.expression());
+            if (!text.contains("#{") && (BeanUtils.isSimpleValueType(type) || type == Duration.class)) {
+                beans.getTypeConverter().convertIfNecessary(text, type, injection.type());
+            }
+            return true;
+        } catch (RuntimeException invalid) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.praetor.spring;
+
+import static dev.praetor.client.ConfigReport.Status.APPLIED;
+import static dev.praetor.client.ConfigReport.Status.REJECTED;
+import static dev.praetor.client.ConfigReport.Status.RESTART_NEEDED;
+import static dev.praetor.spring.TestApplication.limit;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.praetor.client.ConfigReport;
+import dev.praetor.client.Keys;
+import dev.praetor.testing.PraetorServer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/** Changes the keys of a running application, and compares its log and its reports with the effect. */
+@Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
+final class RefreshTest {
+
+    @RegisterExtension
+    static final PraetorServer SERVER = PraetorServer.create();
+
+    @ConfigurationProperties("mail")
+    record Mail(String host) {}
+
+    /** Stands for a third party's class. */
+    public static final class Pool {
+        public void setConnectionTimeout(long millis) {}
+    }
+
+    @EnableConfigurationProperties({Mail.class, TestApplication.Shop.class})
+    static final class Beans {
+        @Value("${retries}")
+        int retries;
+
+        Beans(Mail mail) {}
+
+        @Bean
+        @ConfigurationProperties("pool")
+        Pool pool() {
+            return new Pool();
+        }
+
+        @Bean
+        @ConditionalOnProperty("audit.enabled")
+        String audit() {
+            return "audit";
+        }
+
+        @Bean
+        LiveProperties handledByListener() {
+            return "mail.signature"::equals;
+        }
+    }
+
+    private final Keys keys = SERVER.client().keys();
+
+    private ConfigurableApplicationContext run() {
+        keys.put("app/retries", "3");
+        return TestApplication.runWith(
+                Beans.class,
+                "spring.config.import=praetor:app/,optional:praetor:shared/",
+                "praetor.service.name=shop",
+                "logging.level.dev.praetor.spring=info",
+                "logging.group.both=first,second",
+                "fixed=flag");
+    }
+
+    /** Waits for the report on the current keys under a prefix. */
+    private static ConfigReport report(String prefix) {
+        return await().until(
+                        () -> SERVER.client().configuration(prefix).reports().stream()
+                                .filter(report -> !report.pending())
+                                .findAny(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private ConfigReport change(String key, String value) {
+        keys.put("app/" + key, value);
+        return report("app/");
+    }
+
+    @Test
+    void logAndReportNameWhatNeedsARestart(CapturedOutput log) {
+        try (ConfigurableApplicationContext context = run()) {
+            assertThat(report("app/").status()).isEqualTo(APPLIED);
+            assertThat(change("application.yml", """
+                shop.limit: ${unit}
+                unit: 5
+                unused: 1
+                fixed: key
+                mail.signature: x
+                praetor.discovery.services.orders.tags: green
+                """).status()).isEqualTo(APPLIED);
+            assertThat(limit(context)).isEqualTo(5);
+            assertThat(log)
+                    .contains(
+                            "Applied a configuration change to [mail.signature, praetor.discovery.services.orders.tags,"
+                                    + " shop.limit, unit, unused]")
+                    .contains("The change to [fixed] under praetor:app/ has no effect, because commandLineArgs")
+                    .doesNotContain("Restart");
+
+            keys.putAll(Map.of(
+                    "app/retries", "4",
+                    "app/more.yml",
+                            "{mail.host: a, pool.connection-timeout: 9, audit.enabled: on, praetor.service.tags: a}"));
+            String names = "audit.enabled, mail.host, pool.connection-timeout, praetor.service.tags, retries";
+            assertThat(report("app/"))
+                    .extracting(ConfigReport::status, ConfigReport::reason)
+                    .containsExactly(RESTART_NEEDED, names);
+            assertThat(log).contains("Restart the application to apply the change to [" + names + "]");
+            assertThat(report("shared/").status()).isEqualTo(APPLIED);
+
+            keys.delete("app/more.yml");
+            assertThat(report("app/").reason()).isEqualTo("retries");
+            assertThat(change("retries", "3").status()).isEqualTo(APPLIED);
+        }
+    }
+
+    @Test
+    void valuesThatWouldFailTheNextStartAreRejected(CapturedOutput log) {
+        try (ConfigurableApplicationContext context = run()) {
+            for (String name : List.of("logging.level.shop", "pool.connection-timeout", "shop.limit", "retries")) {
+                ConfigReport report = change(name, "hunter2");
+                assertThat(report.status()).isEqualTo(REJECTED);
+                assertThat(report.reason()).contains(name).doesNotContain("hunter2");
+                keys.delete("app/" + name);
+            }
+            assertThat(report("app/").reason()).contains("retries must be set");
+            assertThat(report("shared/").status()).isEqualTo(APPLIED);
+            assertThat(context.getEnvironment().getProperty("retries")).isEqualTo("3");
+            assertThat(change("retries", "3").status()).isEqualTo(APPLIED);
+            assertThat(log).doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void logLevelsChangeAndReturn() {
+        try (ConfigurableApplicationContext context = run()) {
+            assertThat(change("application.yml", "logging.level: {both: debug, quiet: off}")
+                            .status())
+                    .isEqualTo(APPLIED);
+            assertThat(LoggerFactory.getLogger("second.Type").isDebugEnabled()).isTrue();
+            assertThat(LoggerFactory.getLogger("quiet").isErrorEnabled()).isFalse();
+
+            change("application.yml", "");
+            assertThat(LoggerFactory.getLogger("second.Type").isInfoEnabled()).isFalse();
+            assertThat(LoggerFactory.getLogger("quiet").isWarnEnabled()).isTrue();
+            assertThat(context.getBean(ConfigRefresher.class).applied()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void reportReturnsWithTheRegistration() {
+        try (ConfigurableApplicationContext context = run()) {
+            change("shop/limit", "many");
+            context.stop();
+            await().until(() -> SERVER.client().configuration("app/").reports().isEmpty());
+            context.start();
+
+            assertThat(report("app/").status()).isEqualTo(REJECTED);
+        }
+    }
+}
