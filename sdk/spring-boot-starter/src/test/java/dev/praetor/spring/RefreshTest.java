@@ -71,7 +71,7 @@ final class RefreshTest {
     private final Keys keys = SERVER.client().keys();
 
     private ConfigurableApplicationContext run() {
-        keys.put("app/retries", "3");
+        keys.putAll(Map.of("app/retries", "3", "app/name", "shop"));
         return TestApplication.runWith(
                 Beans.class,
                 "spring.config.import=praetor:app/,optional:praetor:shared/",
