@@ -13,6 +13,7 @@
   <description>Live configuration, service registration and load balancing for Spring Boot applications. Requires Java 17.</description>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <spring-cloud.version>5.1.0</spring-cloud.version>
   </properties>
   <!-- Spring Boot's BOM is not imported, because every build of any module would have to download and read it. -->
   <dependencies>
@@ -22,20 +23,51 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- Declared here so that on Spring Boot 3.5 it precedes spring-boot-http-client, which has classes of the same names. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
       <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
+      <!-- Unlike spring-boot-starter-jackson, every version has this starter, so an application gets its own Jackson. -->
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-restclient</artifactId>
+      <artifactId>spring-boot-starter-json</artifactId>
       <version>${spring-boot.version}</version>
     </dependency>
     <dependency>
-      <!-- This and the next three are used only in applications that have them. -->
+      <!-- Provides RestClient.Builder since Spring Boot 4. The class Boot3 keeps it inactive on 3.5. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-restclient</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <dependency>
+      <!-- This and the next six are used only in applications that have them. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
       <version>${spring-boot.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-commons</artifactId>
+      <version>${spring-cloud.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-context</artifactId>
+      <version>${spring-cloud.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>3.9.0</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -136,6 +168,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
+          <!-- The stand-in for an interface of older versions is only compiled against. -->
+          <excludes>
+            <exclude>org/**</exclude>
+          </excludes>
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.praetor.spring</Automatic-Module-Name>
@@ -156,10 +192,18 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
+        <configuration>
+          <excludes>
+            <exclude>org/**</exclude>
+          </excludes>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <excludePackageNames>org.springframework.boot.env</excludePackageNames>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -43,6 +44,14 @@ public final class Check {
         SCRIPT,
         ALIAS,
         HEARTBEAT
+    }
+
+    /** A heartbeat's condition that also gives the reason for a failure. */
+    private record Diagnosis(Supplier<Optional<String>> problem) implements BooleanSupplier {
+        @Override
+        public boolean getAsBoolean() {
+            return problem.get().isEmpty();
+        }
     }
 
     private final Type type;
@@ -205,6 +214,21 @@ public final class Check {
     }
 
     /**
+     * Returns a {@linkplain #heartbeat heartbeat check} that tells operators why it fails.
+     *
+     * {@snippet lang = java :
+     * Check disk = Check.heartbeatUnless(() -> Optional.of("The disk is full."));
+     * }
+     *
+     * @param problem called before each report. An empty result passes. Otherwise the check is critical, and the first
+     *     1,000 characters become its output. An exception also counts as a failure
+     * @return the check
+     */
+    public static Check heartbeatUnless(Supplier<Optional<String>> problem) {
+        return heartbeat(new Diagnosis(problem));
+    }
+
+    /**
      * Sets the interval.
      *
      * @param time the interval, at least one second
@@ -344,6 +368,19 @@ public final class Check {
      */
     public Optional<BooleanSupplier> healthy() {
         return healthy;
+    }
+
+    /**
+     * Evaluates a heartbeat check. Other checks run on the agent, so they never have a problem here.
+     *
+     * @return empty if the check passes, and otherwise its output, which may be an empty string
+     */
+    public Optional<String> problem() {
+        BooleanSupplier condition = healthy.orElse(() -> true);
+        if (condition instanceof Diagnosis diagnosis) {
+            return diagnosis.problem().get();
+        }
+        return condition.getAsBoolean() ? Optional.empty() : Optional.of("");
     }
 
     /**

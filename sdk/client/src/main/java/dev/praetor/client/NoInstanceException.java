@@ -1,7 +1,7 @@
 package dev.praetor.client;
 
 /**
- * Thrown when a balancer knows no healthy instance of its service. The message lists the registered services.
+ * Thrown when a balancer knows no healthy instance of its service.
  *
  * {@snippet lang = java :
  * Balancer orders = client.services().balancer("orders", Balancing.RANDOM);

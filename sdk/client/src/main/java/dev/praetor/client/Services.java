@@ -95,6 +95,15 @@ public interface Services {
     }
 
     /**
+     * Watches the services in the catalog that the token may read, healthy or not.
+     *
+     * @return a watch of the tags of each service, by service name
+     */
+    default Watch<SortedMap<String, Set<String>>> watchList() {
+        throw new UnsupportedOperationException("watchList");
+    }
+
+    /**
      * Returns all instances of a service, including unhealthy ones, with their nodes and checks.
      *
      * @param name the service name, such as {@code web}

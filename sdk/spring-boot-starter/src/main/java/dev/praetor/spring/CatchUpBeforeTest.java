@@ -18,6 +18,7 @@ final class CatchUpBeforeTest implements TestExecutionListener {
             ApplicationContext context = test.getApplicationContext();
             context.getBeanProvider(ConfigRefresher.class).ifAvailable(ConfigRefresher::catchUp);
             context.getBeanProvider(LoadBalancingInterceptor.class).ifAvailable(LoadBalancingInterceptor::close);
+            context.getBeanProvider(WatchedCatalog.class).ifAvailable(WatchedCatalog::close);
         }
     }
 }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -31,7 +30,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * <p>Only an outage falls back to the last known copy or skips an optional import. A denied token or hidden keys fail
  * the start, because waiting does not fix them and the application would run with the wrong settings.
  */
-final class ImportLoader implements EnvironmentPostProcessor, Ordered {
+final class ImportLoader implements Ordered {
 
     private final Log log;
 
@@ -44,8 +43,7 @@ final class ImportLoader implements EnvironmentPostProcessor, Ordered {
         return ConfigDataEnvironmentPostProcessor.ORDER + 1;
     }
 
-    @Override
-    public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
+    void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
         List<ImportedProperties> imports = ImportedProperties.in(environment);
         if (imports.isEmpty()) {
             return;

@@ -2,20 +2,20 @@ package dev.praetor.spring;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.client.PraetorClient;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
  * Reports {@code UP} while Praetor has a leader, and otherwise {@code UNKNOWN}, which does not affect the application's
  * status. {@code DOWN} would make an orchestrator restart every application during an outage that they all survive.
  * For the same reason it responds quickly, since a probe that times out also fails. Thread-safe.
  */
-final class PraetorHealthIndicator implements HealthIndicator {
+final class PraetorHealthIndicator {
 
     private static final long MAX_WAIT_MILLIS = 200;
 
@@ -32,18 +32,23 @@ final class PraetorHealthIndicator implements HealthIndicator {
         this.refresher = refresher;
     }
 
-    @Override
-    public Health health() {
+    /** A result that does not depend on Actuator's types, whose package differs between Spring Boot versions. */
+    record Report(String status, Map<String, Object> details) {}
+
+    Report report() {
         PraetorClient.Status status = status();
-        Health.Builder health = status != null && !status.leader().isEmpty() ? Health.up() : Health.unknown();
+        Map<String, Object> details = new LinkedHashMap<>();
         if (status != null) {
-            health.withDetail("reachable", status.reachable())
-                    .withDetail("address", status.address())
-                    .withDetail("leader", status.leader())
-                    .withDetail("outageSeconds", status.silence().toSeconds());
+            details.put("reachable", status.reachable());
+            details.put("address", status.address());
+            details.put("leader", status.leader());
+            details.put("outageSeconds", status.silence().toSeconds());
         }
         String problem = refresher.problem();
-        return (problem.isEmpty() ? health : health.withDetail("rejectedConfig", problem)).build();
+        if (!problem.isEmpty()) {
+            details.put("rejectedConfig", problem);
+        }
+        return new Report(status != null && !status.leader().isEmpty() ? "UP" : "UNKNOWN", details);
     }
 
     /** Returns the previous result if the agent is slow, or null if there is none. */

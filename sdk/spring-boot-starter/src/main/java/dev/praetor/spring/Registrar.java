@@ -8,6 +8,7 @@ import dev.praetor.client.PraetorClient;
 import dev.praetor.client.Registration;
 import dev.praetor.client.Service;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -29,7 +30,8 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Registers the application once it is ready, and reports its availability in a heartbeat check. Thread-safe.
+ * Registers the application once it is ready, and reports its availability and its {@link HealthGroup} in a heartbeat
+ * check. Thread-safe.
  *
  * <p>An application that stops being ready turns critical instead of deregistering, so that operators still see it and
  * its maintenance mode survives. At shutdown, this runs in the first lifecycle phase: callers stop choosing the instance
@@ -43,6 +45,7 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
     private final ConfigurableApplicationContext context;
     private final PraetorClient client;
     private final PraetorProperties.Service settings;
+    private final AddedProperties.Service added;
 
     private volatile boolean running;
     private volatile boolean ready;
@@ -51,10 +54,15 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
     @GuardedBy("this")
     private @Nullable Registration registration;
 
-    Registrar(ConfigurableApplicationContext context, PraetorClient client, PraetorProperties.Service settings) {
+    Registrar(
+            ConfigurableApplicationContext context,
+            PraetorClient client,
+            PraetorProperties.Service settings,
+            AddedProperties.Service added) {
         this.context = context;
         this.client = client;
         this.settings = settings;
+        this.added = added;
     }
 
     @Override
@@ -101,8 +109,9 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
             }
             return null;
         }
+        HealthGroup group = HealthGroup.find(context, client, added.healthGroup());
         Service service = Service.named(name)
-                .check(Check.heartbeat(() -> ready && !broken)
+                .check(Check.heartbeatUnless(() -> problem(group))
                         .named("readiness")
                         .every(settings.heartbeat()));
         String id = settings.id();
@@ -112,10 +121,27 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
         for (String tag : settings.tags()) {
             service = service.tag(tag);
         }
-        for (Map.Entry<String, String> entry : settings.meta().entrySet()) {
+        for (Map.Entry<String, String> entry :
+                InstanceMetadata.of(environment, settings.meta()).entrySet()) {
             service = service.meta(entry.getKey(), entry.getValue());
         }
         return service;
+    }
+
+    /** Runs before each heartbeat. A slow group gets two intervals, because the check expires after three. */
+    private Optional<String> problem(@Nullable HealthGroup group) {
+        Optional<String> health = group == null || unavailability().isPresent()
+                ? unavailability()
+                : group.problem(settings.heartbeat().multipliedBy(2));
+        // The state may have changed meanwhile, and this report may arrive after the one for that change.
+        return unavailability().or(() -> health);
+    }
+
+    private Optional<String> unavailability() {
+        if (broken) {
+            return Optional.of("The liveness state is BROKEN.");
+        }
+        return ready ? Optional.empty() : Optional.of("The readiness state is REFUSING_TRAFFIC.");
     }
 
     /**

@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
@@ -69,9 +71,11 @@ final class ServiceTest {
         return rest.get().uri(URI.create(uri)).retrieve().body(String.class);
     }
 
-    private static String health(ConfigurableApplicationContext context) {
+    /** Returns a map, because the order of the fields depends on the version of Spring Boot. */
+    private static Map<String, Object> health(ConfigurableApplicationContext context, String path) {
         String port = context.getEnvironment().getProperty("local.server.port");
-        return get(RestClient.create(), "http://127.0.0.1:" + port + "/actuator/health");
+        return JsonParserFactory.getJsonParser()
+                .parseMap(get(RestClient.create(), "http://127.0.0.1:" + port + "/actuator/health" + path));
     }
 
     @Test
@@ -90,7 +94,9 @@ final class ServiceTest {
             assertThat(client.services().instances("shop"))
                     .containsExactly(new Instance(
                             "shop-127.0.0.1-" + port, "127.0.0.1", port, Set.of("blue"), Map.of("zone", "a"), 1));
-            await().until(() -> health(context).matches(".*\"praetor\":\\{\"details\":\\{[^}]*},\"status\":\"UP\".*"));
+            await().untilAsserted(() -> assertThat(health(context, "/praetor"))
+                    .containsEntry("status", "UP")
+                    .containsKey("details"));
 
             AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
             assertThat(server)
@@ -128,9 +134,11 @@ final class ServiceTest {
                         "praetor.addresses=127.0.0.1:" + silent.getLocalPort(),
                         "praetor.timeout=200ms",
                         DETAILS)) {
-            await().untilAsserted(() -> assertThat(health(context))
-                    .contains("\"reachable\":false", "\"status\":\"UNKNOWN\"")
-                    .endsWith("\"status\":\"UP\"}"));
+            await().untilAsserted(() -> assertThat(health(context, "/praetor"))
+                    .containsEntry("status", "UNKNOWN")
+                    .extractingByKey("details", InstanceOfAssertFactories.MAP)
+                    .containsEntry("reachable", false));
+            assertThat(health(context, "")).containsEntry("status", "UP");
         }
     }
 
@@ -169,6 +177,14 @@ final class ServiceTest {
                             .functionCounter()
                             .count())
                     .isEqualTo(2);
+
+            client.request("PUT", "/v1/agent/service/register", """
+                {"Name": "busy", "Port": %d, "Check": {"TTL": "1h", "Status": "warning"}}\
+                """.formatted(port));
+            assertThat(server).within(Duration.ofMinutes(1)).hasService("busy");
+            assertThatThrownBy(() -> get(rest, "http://busy/")).hasMessageContaining("no healthy instance of busy");
+            client.keys().put("app/praetor/discovery/include-warning", "true");
+            await().ignoreExceptions().until(() -> get(rest, "http://busy/").equals("a/"));
         }
     }
 }

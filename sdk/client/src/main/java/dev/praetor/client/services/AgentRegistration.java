@@ -19,6 +19,7 @@ import dev.praetor.client.watch.WatchLoopListener;
 import dev.praetor.client.watch.WatchQuery;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -124,7 +125,7 @@ final class AgentRegistration implements WatchLoopListener {
                 }));
     }
 
-    private void send(List<Boolean> results) {
+    private void send(List<Optional<String>> results) {
         if (stopped) {
             return;
         }
@@ -142,6 +143,7 @@ final class AgentRegistration implements WatchLoopListener {
             } else if (response.status() == 200 && response.text().isEmpty()) {
                 setClusterOwned(isFromCluster(response));
                 registered();
+                reportOutputs(results);
             } else {
                 rejected(response.toRefusedException(put));
             }
@@ -221,6 +223,15 @@ final class AgentRegistration implements WatchLoopListener {
         firstRegistration.complete(true);
     }
 
+    /** A registration cannot carry the output of a check. */
+    private void reportOutputs(List<Optional<String>> results) {
+        for (int index = 0; index < results.size(); index++) {
+            if (!stopped && !results.get(index).orElse("").isEmpty()) {
+                evaluate(index);
+            }
+        }
+    }
+
     private void scheduleHeartbeat(int index) {
         if (definition.checks().get(index).healthy().isPresent()) {
             thread.after(definition.checks().get(index).interval(), () -> heartbeat(index));
@@ -248,14 +259,14 @@ final class AgentRegistration implements WatchLoopListener {
         Futures.whenDone(
                 CompletableFuture.supplyAsync(
                         () -> Definition.runCheck(definition.checks().get(index)), workers),
-                (passing, error) -> thread.execute(() -> {
-                    if (passing != null) {
-                        report(index, passing);
+                (problem, error) -> thread.execute(() -> {
+                    if (problem != null) {
+                        report(index, problem.isEmpty(), problem.orElse(""));
                     }
                 }));
     }
 
-    private void report(int index, boolean passing) {
+    private void report(int index, boolean passing, String output) {
         String path =
                 "/v1/agent/check/" + (passing ? "pass" : "fail") + "/" + Request.encode(definition.checkId(index));
         // A silent server gets at most one interval, so that the next one is reached within the TTL.
@@ -266,7 +277,9 @@ final class AgentRegistration implements WatchLoopListener {
                 .multipliedBy(agent.addresses().size());
         boolean hurry = agent.addresses().size() > 1 && round.compareTo(agent.timeout()) < 0;
         Calls calls = new Calls(hurry ? agent.withTimeout(round) : agent);
-        Futures.whenDone(calls.begin(Request.put(path, ""), RetryPolicy.ALWAYS), (response, failure) -> {
+        Request put =
+                output.isEmpty() ? Request.put(path, "") : Request.put(path, "").with("note", output);
+        Futures.whenDone(calls.begin(put, RetryPolicy.ALWAYS), (response, failure) -> {
             if (response != null && response.status() == 404) {
                 register();
             }

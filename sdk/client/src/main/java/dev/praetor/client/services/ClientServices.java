@@ -6,7 +6,6 @@ import dev.praetor.client.Instance;
 import dev.praetor.client.InstanceHealth;
 import dev.praetor.client.Lookup;
 import dev.praetor.client.NoInstanceException;
-import dev.praetor.client.PraetorException;
 import dev.praetor.client.RefusedException;
 import dev.praetor.client.Registration;
 import dev.praetor.client.Service;
@@ -88,9 +87,20 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
 
     @Override
     public SortedMap<String, Set<String>> list() {
-        Visibility visibility = Visibility.whenEmpty(Permission.service(""), Permission.node(""));
-        Fields tags =
-                cluster.read(Request.get("/v1/catalog/services"), visibility).object();
+        return tagsByService(cluster.read(Request.get("/v1/catalog/services"), anyService()));
+    }
+
+    @Override
+    public Watch<SortedMap<String, Set<String>>> watchList() {
+        return cluster.watch(Request.get("/v1/catalog/services"), anyService(), ClientServices::tagsByService);
+    }
+
+    private static Visibility anyService() {
+        return Visibility.whenEmpty(Permission.service(""), Permission.node(""));
+    }
+
+    private static SortedMap<String, Set<String>> tagsByService(AgentResponse response) {
+        Fields tags = response.object();
         SortedMap<String, Set<String>> services = new TreeMap<>();
         tags.tree().keySet().forEach(name -> services.put(name.toString(), Set.copyOf(tags.texts(name.toString()))));
         return Collections.unmodifiableSortedMap(services);
@@ -107,9 +117,8 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
             }
             services.values().removeIf(List::isEmpty);
         } else {
-            Visibility visibility = Visibility.whenEmpty(Permission.service(""), Permission.node(""));
             services.putAll(InstanceParser.byService(
-                    cluster.requireVisible(request, response.requireSuccess(request), visibility)));
+                    cluster.requireVisible(request, response.requireSuccess(request), anyService())));
         }
         return Collections.unmodifiableSortedMap(services);
     }
@@ -187,17 +196,10 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
                 () -> new NoInstanceException("There is no healthy instance of " + lookup + ". " + hint()));
     }
 
-    /** Skips the catalog lookup if the cluster is known to be unreachable, so that the balancer fails fast. */
+    /** Sends no request: it runs for every failed call, so the failed service's traffic would move to the agent. */
     private String hint() {
-        if (!cluster.agents().reachability().isUnreachable()) {
-            try {
-                return "Registered services: " + list().keySet() + " (healthy or not). Register it, or use orElse.";
-            } catch (RefusedException denied) {
-                return String.valueOf(denied.getMessage());
-            } catch (PraetorException unreachable) {
-                // Reported below.
-            }
-        }
-        return "The cluster is unreachable. Use orElse, or PraetorClient.builder().lastKnown(…).";
+        return cluster.agents().reachability().isUnreachable()
+                ? "The cluster is unreachable. Use orElse, or PraetorClient.builder().lastKnown(…)."
+                : "Check its name and its health checks, or use orElse.";
     }
 }

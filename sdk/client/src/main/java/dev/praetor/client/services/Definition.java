@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 
 /**
  * A service definition as sent to the agent. Immutable.
@@ -20,6 +20,9 @@ record Definition(Service service, String id, List<Check> checks) {
 
     /** The minimum that agents allow. They look for critical services every 30 seconds. */
     private static final String DEREGISTER_AFTER = "1m";
+
+    /** A heartbeat carries its output in the URL. */
+    private static final int MAX_OUTPUT_CHARS = 1_000;
 
     static Definition of(Service service) {
         List<Check> checks = service.checks().isEmpty() ? List.of(Check.heartbeat(() -> true)) : service.checks();
@@ -47,17 +50,21 @@ record Definition(Service service, String id, List<Check> checks) {
         return "service:" + id + ":" + index;
     }
 
-    /** Returns whether each check passes, as far as this process knows. Runs user code. */
-    List<Boolean> runCheck() {
+    /** Returns the problem of each check, as far as this process knows. Runs user code. */
+    List<Optional<String>> runCheck() {
         return checks.stream().map(Definition::runCheck).toList();
     }
 
-    static boolean runCheck(Check check) {
+    static Optional<String> runCheck(Check check) {
         try {
-            return check.healthy().map(BooleanSupplier::getAsBoolean).orElse(true);
+            return check.problem().map(Definition::truncate);
         } catch (RuntimeException e) {
-            return false;
+            return Optional.of("");
         }
+    }
+
+    private static String truncate(String output) {
+        return output.length() <= MAX_OUTPUT_CHARS ? output : output.substring(0, MAX_OUTPUT_CHARS);
     }
 
     /**
@@ -67,7 +74,7 @@ record Definition(Service service, String id, List<Check> checks) {
      * @param reregistration whether this is a re-registration; if so, checks without a role start as passing because
      *     the service is running
      */
-    String json(List<Boolean> results, boolean reregistration) {
+    String json(List<Optional<String>> results, boolean reregistration) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("ID", id);
         fields.put("Name", service.name());
@@ -80,7 +87,7 @@ record Definition(Service service, String id, List<Check> checks) {
         }
         List<Object> checkDefinitions = new ArrayList<>();
         for (int index = 0; index < checks.size(); index++) {
-            checkDefinitions.add(check(index, results.get(index), reregistration));
+            checkDefinitions.add(check(index, results.get(index).isEmpty(), reregistration));
         }
         fields.put("Checks", checkDefinitions);
         return JsonText.write(fields);

@@ -118,21 +118,19 @@ final class ClientBalancerTest {
     }
 
     @Test
-    void noInstanceErrorListsRegisteredServices() throws InterruptedException {
+    void failedPicksSendNoRequest() throws InterruptedException {
         fixture.server.next().respond(200, 7, "[]");
+        ReceivedRequest blocking = fixture.server.next();
         CompletableFuture<Instance> next = fixture.callAsync(orders::next);
-        ReceivedRequest request = fixture.server.next();
-        while (!request.target().equals("/v1/catalog/services")) {
-            request = fixture.server.next();
-        }
-        request.respond(200, 7, "{\"consul\":[],\"order\":[]}");
         assertThat(next)
                 .failsWithin(Duration.ofSeconds(60))
                 .withThrowableThat()
                 .withCauseInstanceOf(NoInstanceException.class)
-                .withMessageContaining(
-                        "There is no healthy instance of orders. Registered services: [consul, order] (healthy or"
-                                + " not).");
+                .withMessageContaining("There is no healthy instance of orders. Check its name and its health checks");
+        // The next request must follow from this response.
+        blocking.respond(200, 8, "[" + ENTRY_B + "]");
+        fixture.thread.advance(Duration.ofSeconds(1));
+        assertThat(fixture.server.next().target()).endsWith("index=8&wait=60s");
     }
 
     @Test

@@ -14,6 +14,8 @@ import dev.praetor.client.http.ScriptedServer;
 import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import dev.praetor.client.time.ManualClientThread;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,19 @@ final class ClientRegistrationTest {
                 .withThrowableThat()
                 .withCauseInstanceOf(RefusedException.class)
                 .withMessageContaining("Invalid service address");
+    }
+
+    @Test
+    void problemBecomesTheBoundedOutputRightAfterRegistration() throws InterruptedException {
+        CompletableFuture<Registration> registered = register(Service.named("worker")
+                .id("w1")
+                .check(Check.heartbeatUnless(() -> Optional.of("a&b " + "x".repeat(5_000)))));
+        ReceivedRequest request = fixture.server.next();
+        assertThat(request.body()).doesNotContain("passing");
+        request.respond(200, "", "");
+        registered.join();
+        assertThat(List.of(fixture.server.next().target(), fixture.server.next().target()))
+                .contains("/v1/agent/check/fail/service%3Aw1%3A0?note=a%26b%20" + "x".repeat(996));
     }
 
     @Test

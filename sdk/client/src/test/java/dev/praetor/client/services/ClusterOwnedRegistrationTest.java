@@ -15,6 +15,7 @@ import dev.praetor.client.time.ManualClientThread;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -162,7 +163,7 @@ final class ClusterOwnedRegistrationTest {
     @Test
     void roleCheckNeitherExpiresNorStartsPassing() {
         Check check = Check.postgres(URI.create("postgres://u@db_1/app")).role(Role.REPLICA);
-        assertThat(Definition.of(Service.named("pg").id("pg1").check(check)).json(List.of(true), true))
+        assertThat(Definition.of(Service.named("pg").id("pg1").check(check)).json(List.of(Optional.empty()), true))
                 .endsWith("""
                     "Name":"PostgreSQL","Interval":"10s","PostgreSQL":"postgres://u@db_1/app","Role":"replica"}]}\
                     """);
