@@ -5,7 +5,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
-import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartingEvent;
@@ -14,7 +13,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.DeferredLog;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -22,7 +20,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * No bean exists yet, so it uses a client of its own, and leaves the result in the context for {@link ConfigRefresher}.
  * It also records whether the start succeeds. Each {@link SpringApplication} has one instance, which is confined to the thread that starts it.
  */
-final class ImportLoader implements ApplicationListener<SpringApplicationEvent>, Ordered {
+final class ImportLoader implements ApplicationListener<SpringApplicationEvent> {
 
     private static final String BEAN = "praetorImports";
 
@@ -42,12 +40,6 @@ final class ImportLoader implements ApplicationListener<SpringApplicationEvent>,
     private @Nullable Loaded loaded;
     private @Nullable String lastKnown;
 
-    /** Runs right after the listener that calls the environment's post-processors. */
-    @Override
-    public int getOrder() {
-        return HIGHEST_PRECEDENCE + 11;
-    }
-
     @Override
     public void onApplicationEvent(SpringApplicationEvent event) {
         if (event instanceof ApplicationStartingEvent) {
@@ -58,9 +50,7 @@ final class ImportLoader implements ApplicationListener<SpringApplicationEvent>,
             // A child context passes its events on to its parent.
             return;
         }
-        if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
-            load(prepared.getEnvironment());
-        } else if (event instanceof ApplicationContextInitializedEvent initialized && loaded != null) {
+        if (event instanceof ApplicationContextInitializedEvent initialized && loaded != null) {
             log.switchTo(ImportLoader.class);
             initialized.getApplicationContext().getBeanFactory().registerSingleton(BEAN, loaded);
         } else if (event instanceof ApplicationReadyEvent && loaded != null) {
@@ -72,8 +62,19 @@ final class ImportLoader implements ApplicationListener<SpringApplicationEvent>,
         }
     }
 
-    /** Does nothing the second time in a start, such as when Spring Cloud refreshes a copy of the environment. */
-    void load(ConfigurableEnvironment environment) {
+    /**
+     * Loads the imports of a starting application. Later calls do nothing: Spring Boot 4.0 and 4.1 call both {@link
+     * ImportHooks}, and Spring Cloud's refresh calls one for a copy of the environment, possibly without an application.
+     */
+    static void load(@Nullable SpringApplication application, ConfigurableEnvironment environment) {
+        if (application != null) {
+            application.getListeners().stream()
+                    .filter(ImportLoader.class::isInstance)
+                    .forEach(loader -> ((ImportLoader) loader).loadOnce(environment));
+        }
+    }
+
+    private void loadOnce(ConfigurableEnvironment environment) {
         List<Import> locations = pending ? ImportAnchor.importsIn(environment.getPropertySources()) : List.of();
         pending = false;
         if (locations.isEmpty()) {
