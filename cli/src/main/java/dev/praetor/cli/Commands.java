@@ -59,6 +59,7 @@ import dev.praetor.cli.command.kv.KvGetCommand;
 import dev.praetor.cli.command.kv.KvImportCommand;
 import dev.praetor.cli.command.kv.KvPutCommand;
 import dev.praetor.cli.command.kv.KvStatusCommand;
+import dev.praetor.cli.command.kv.KvSyncCommand;
 import dev.praetor.cli.command.lock.LockCommand;
 import dev.praetor.cli.command.login.LoginCommand;
 import dev.praetor.cli.command.login.LogoutCommand;
@@ -226,6 +227,7 @@ final class Commands {
             case "kv get" -> new KvGetCommand();
             case "kv import" -> new KvImportCommand();
             case "kv put" -> new KvPutCommand();
+            case "kv sync" -> new KvSyncCommand();
             case "leave" -> new LeaveCommand();
             case "lock" -> new LockCommand();
             case "login" -> new LoginCommand();
