@@ -7,7 +7,7 @@
   <version>0.6.0</version>
   <name>Praetor interop: the starter on each version of Spring Boot</name>
   <description>Tests the installed starter as an application gets it: one jar, with the dependencies that the application's BOM selects.
-    It therefore does not use the root POM as its parent. The script `run` lists the versions.</description>
+    It therefore does not use the root POM as its parent. .ci/run lists the versions.</description>
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
@@ -147,6 +147,7 @@
         <configuration>
           <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${praetor.test.jvm}</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <reportsDirectory>target/${spring-boot.version}-reports</reportsDirectory>
           <properties>
             <configurationParameters>
               junit.jupiter.extensions.autodetection.enabled=true
