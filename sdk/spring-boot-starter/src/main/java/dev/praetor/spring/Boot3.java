@@ -17,10 +17,9 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Lets a jar that is compiled against Spring Boot 4 run on 3.5.
  *
- * <p>Version 4 moved {@code RestClientCustomizer}, the health types and {@code EnvironmentPostProcessor} to other
- * packages, and kept their methods. The first two are reached by name: {@link #implement} creates a bean of such an
- * interface, and {@link #call} calls a method. Spring instantiates the third from a class name, so {@link ImportHooks}
- * has a class for each version.
+ * <p>Version 4 moved {@code RestClientCustomizer} and the health types to other packages, and kept their methods. So
+ * they are reached by name: {@link #implement} creates a bean of such an interface, and {@link #call} calls a method.
+ * {@link ImportPostProcessor} has the only other type that moved.
  *
  * <p>Version 4 also moved the {@code RestClient.Builder} bean to a module of its own. Applications rely on the starter
  * to bring that module, and a Maven dependency cannot be conditional, so it arrives on 3.5 too. There {@link Filter}
