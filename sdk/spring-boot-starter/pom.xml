@@ -168,10 +168,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- The stand-in for an interface of older versions is only compiled against. -->
-          <excludes>
-            <exclude>org/**</exclude>
-          </excludes>
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.praetor.spring</Automatic-Module-Name>
@@ -192,18 +188,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <configuration>
-          <excludes>
-            <exclude>org/**</exclude>
-          </excludes>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <excludePackageNames>org.springframework.boot.env</excludePackageNames>
-        </configuration>
       </plugin>
     </plugins>
   </build>

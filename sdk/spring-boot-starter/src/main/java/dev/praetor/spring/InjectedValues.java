@@ -21,8 +21,14 @@ import org.springframework.util.ReflectionUtils;
 /** The {@code @Value} fields and parameters of the application's beans, at one point in time. */
 final class InjectedValues {
 
-    /** @param fixed whether the bean keeps its value, unless something refreshes it */
-    private record Injection(String expression, TypeDescriptor type, boolean fixed) {}
+    /** How long a bean keeps its value. */
+    private enum Lifetime {
+        APPLICATION,
+        UNTIL_REFRESH,
+        SHORT
+    }
+
+    private record Injection(String expression, TypeDescriptor type, Lifetime lifetime) {}
 
     private final ConfigurableListableBeanFactory beans;
     private final List<Injection> injections = new ArrayList<>();
@@ -41,9 +47,10 @@ final class InjectedValues {
     private void scan(String name) {
         BeanDefinition definition = beans.getMergedBeanDefinition(name);
         Object singleton = beans.getSingleton(name);
-        boolean fixed = singleton != null || "refresh".equals(definition.getScope());
+        Lifetime other = singleton != null ? Lifetime.APPLICATION : Lifetime.SHORT;
+        Lifetime lifetime = "refresh".equals(definition.getScope()) ? Lifetime.UNTIL_REFRESH : other;
         if (definition instanceof RootBeanDefinition root && root.getResolvedFactoryMethod() != null) {
-            addParameters(root.getResolvedFactoryMethod(), fixed);
+            addParameters(root.getResolvedFactoryMethod(), lifetime);
         }
         // For a scoped proxy this is the class of its factory, so only the scoped bean itself is found.
         Class<?> found = singleton != null ? singleton.getClass() : beans.getType(name, false);
@@ -53,13 +60,13 @@ final class InjectedValues {
         Class<?> type = ClassUtils.getUserClass(found);
         ReflectionUtils.doWithFields(type, field -> {
             if (field.isAnnotationPresent(Value.class)) {
-                add(new TypeDescriptor(field), fixed);
+                add(new TypeDescriptor(field), lifetime);
             }
         });
-        Stream.of(type.getDeclaredConstructors()).forEach(constructor -> addParameters(constructor, fixed));
+        Stream.of(type.getDeclaredConstructors()).forEach(constructor -> addParameters(constructor, lifetime));
         ReflectionUtils.doWithMethods(
                 type,
-                method -> addParameters(method, fixed),
+                method -> addParameters(method, lifetime),
                 method -> !method.isAnnotationPresent(Bean.class) && isInjected(method));
     }
 
@@ -70,29 +77,44 @@ final class InjectedValues {
                 .anyMatch(List.of("Value", "Autowired", "Inject")::contains);
     }
 
-    private void addParameters(Executable executable, boolean fixed) {
+    private void addParameters(Executable executable, Lifetime lifetime) {
         Value shared = executable.getAnnotation(Value.class);
         for (int i = 0; i < executable.getParameterCount(); i++) {
             MethodParameter parameter = MethodParameter.forExecutable(executable, i);
             if (parameter.hasParameterAnnotation(Value.class)) {
-                add(new TypeDescriptor(parameter), fixed);
+                add(new TypeDescriptor(parameter), lifetime);
             } else if (shared != null) {
-                injections.add(new Injection(shared.value(), new TypeDescriptor(parameter), fixed));
+                injections.add(new Injection(shared.value(), new TypeDescriptor(parameter), lifetime));
             }
         }
     }
 
-    private void add(TypeDescriptor type, boolean fixed) {
+    private void add(TypeDescriptor type, Lifetime lifetime) {
         Value value = type.getAnnotation(Value.class);
         if (value != null) {
-            injections.add(new Injection(value.value(), type, fixed));
+            injections.add(new Injection(value.value(), type, lifetime));
         }
     }
 
-    /** Returns the properties whose values beans keep. */
+    /** Returns the properties whose values beans keep, unless something refreshes them. */
     PropertyNames fixed() {
-        return PropertyNames.ofPlaceholders(
-                injections.stream().filter(Injection::fixed).map(Injection::expression));
+        return keptFor(Lifetime.APPLICATION, Lifetime.UNTIL_REFRESH);
+    }
+
+    /** Returns the properties whose values singletons keep. */
+    PropertyNames ofSingletons() {
+        return keptFor(Lifetime.APPLICATION);
+    }
+
+    /** Returns the properties whose values {@code @RefreshScope} beans keep. */
+    PropertyNames ofRefreshScope() {
+        return keptFor(Lifetime.UNTIL_REFRESH);
+    }
+
+    private PropertyNames keptFor(Lifetime... lifetimes) {
+        return PropertyNames.ofPlaceholders(injections.stream()
+                .filter(injection -> List.of(lifetimes).contains(injection.lifetime()))
+                .map(Injection::expression));
     }
 
     /** @throws InvalidConfigException if the change removes a value that a bean needs, or gives it the wrong type */

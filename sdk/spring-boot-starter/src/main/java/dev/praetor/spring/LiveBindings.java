@@ -39,7 +39,7 @@ final class LiveBindings {
 
     /** The starter's own properties that it reads through {@link Live}. */
     private static final List<String> LIVE_SETTINGS =
-            List.of("praetor.discovery.exclude", "praetor.discovery.services");
+            List.of("praetor.discovery.exclude", "praetor.discovery.include-warning", "praetor.discovery.services");
 
     private final ConfigurableApplicationContext context;
     private final PropertiesBinder binder;
