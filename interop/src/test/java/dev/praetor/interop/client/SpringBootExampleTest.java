@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.EnrolledCluster;
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -76,14 +78,14 @@ final class SpringBootExampleTest {
             cluster.init(TIMING + "agentless { agent_api = true }");
             cluster.join("s2", true, TIMING);
             cluster.join("s3", true, TIMING);
-            Process blue = start(cluster, "orders", "--color=blue");
+            Process blue = start(cluster, SERVERS, "orders", "--color=blue");
             startGreen(cluster);
-            start(cluster, "shop", "--server.port=" + shopPort);
+            start(cluster, SERVERS, "shop", "--server.port=" + shopPort);
             awaitPrice("100 from blue");
 
             Set<String> responses = ConcurrentHashMap.newKeySet();
-            ScheduledFuture<?> calls =
-                    customer.scheduleWithFixedDelay(() -> responses.add(price()), 0, 250, TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> calls = customer.scheduleWithFixedDelay(
+                    () -> responses.add(price(shopPort)), 0, 250, TimeUnit.MILLISECONDS);
             boolean discount = false;
             for (String server : SERVERS) {
                 patiently().until(() -> cluster.get("operator/autopilot/health").contains("\"FailureTolerance\":1"));
@@ -112,13 +114,114 @@ final class SpringBootExampleTest {
         }
     }
 
+    @Test
+    void syncRollsBackAChangeThatTheInstancesRejectAndNoCallFails() throws Exception {
+        Assumptions.assumeTrue(Files.exists(jar("shop")), "the example is not built; run Maven with -Pspring");
+        ExternalProgram.require("python3");
+        try (EnrolledCluster cluster = new EnrolledCluster(directory);
+                ScheduledExecutorService customer = Executors.newSingleThreadScheduledExecutor()) {
+            cluster.init(TIMING + "agentless { agent_api = true }");
+            startGreen(cluster);
+            String token = cluster.token("""
+                key_prefix "config/shop/" { policy = "write" }
+                service "shop" { policy = "read" }
+                """);
+            sync(cluster, token, "features.discount: false").assertSuccess();
+            int secondPort = Ports.free(1).getFirst();
+            start(cluster, List.of(EnrolledCluster.FIRST), "shop", "--server.port=" + shopPort);
+            start(cluster, List.of(EnrolledCluster.FIRST), "shop", "--server.port=" + secondPort);
+            startPython(cluster);
+            awaitPrice("100 from green");
+            patiently()
+                    .untilAsserted(() -> assertThat(
+                                    cluster.get("praetor/config-reports").split("\"Health\":\"passing\"", -1))
+                            .as("%s", Files.readString(log()))
+                            .hasSize(1 + 3));
+            Set<String> responses = ConcurrentHashMap.newKeySet();
+            ScheduledFuture<?> calls = customer.scheduleWithFixedDelay(
+                    () -> responses.addAll(List.of(price(shopPort), price(secondPort))), 0, 250, TimeUnit.MILLISECONDS);
+
+            ExternalProgram.Result invalid = sync(cluster, token, "features.discount: perhaps");
+            assertThat(invalid.status()).isEqualTo(1);
+            assertThat(invalid.output())
+                    .containsPattern("shop\\S+ on \\S+ +rejected +.*features.discount")
+                    .doesNotContainPattern("rejected.*perhaps")
+                    .contains("Rolled back at index");
+            assertThat(cluster.run("kv", "get", "config/shop/application.yml")).contains("discount: false");
+
+            assertThat(sync(cluster, token, "features.discount: true")
+                            .assertSuccess()
+                            .lines())
+                    .filteredOn(line -> line.endsWith(" applied"))
+                    .hasSize(3);
+            assertThat(List.of(price(shopPort), price(secondPort))).containsOnly("90 from green");
+
+            assertThat(sync(cluster, token, "features.discount: true\nserver.compression.enabled: true")
+                            .assertSuccess()
+                            .lines())
+                    .filteredOn(line -> line.matches(".*restart-needed +server.compression.enabled"))
+                    .hasSize(2);
+            calls.cancel(false);
+            assertThat(responses).isNotEmpty().isSubsetOf("100 from green", "90 from green");
+        }
+    }
+
+    private ExternalProgram.Result sync(EnrolledCluster cluster, String token, String settings) throws IOException {
+        Path files = Files.createDirectories(directory.resolve("shop-config"));
+        Files.writeString(
+                files.resolve("application.yml"), "praetor.discovery.services.orders.tags: green\n" + settings + "\n");
+        return ExternalProgram.runToExit(
+                STARTUP,
+                directory,
+                Map.of("CONSUL_HTTP_ADDR", cluster.agent(EnrolledCluster.FIRST).url(), "CONSUL_HTTP_TOKEN", token),
+                List.of(
+                        Executable.path(),
+                        "kv",
+                        "sync",
+                        "-prune",
+                        "-yes",
+                        "-wait=3m",
+                        "-rollback",
+                        files.toString(),
+                        "config/shop/"));
+    }
+
+    /** Starts a third instance, which follows the keys and reports over plain HTTP. */
+    private void startPython(EnrolledCluster cluster) throws IOException {
+        String program = """
+            import json, os, urllib.request
+            def call(path, body=None):
+                return urllib.request.urlopen(urllib.request.Request(
+                    os.environ["ADDRESS"] + "/v1/" + path, body and json.dumps(body).encode(),
+                    {"X-Consul-Token": os.environ["TOKEN"]}, method="PUT" if body else "GET"))
+            call("agent/service/register", {"Name": "shop", "ID": "python"})
+            index = 0
+            while True:
+                index = int(call(f"kv/config/shop/?recurse&index={index}").headers["X-Consul-Index"])
+                call("praetor/config-reports",
+                     {"ServiceID": "python", "Prefix": "config/shop/", "Index": index, "Status": "applied"})
+            """;
+        ProcessBuilder builder = new ProcessBuilder("python3", "-c", program)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+        builder.environment()
+                .put("ADDRESS", cluster.agent(EnrolledCluster.FIRST).url());
+        builder.environment().put("TOKEN", cluster.token(rules("shop")));
+        builder.environment().put("no_proxy", "*");
+        applications.add(builder.start());
+    }
+
+    private static String rules(String service) throws IOException {
+        return Files.readString(EXAMPLE.resolve(service + ".hcl")).replaceAll("#.*", "");
+    }
+
     private static Path jar(String service) {
         return EXAMPLE.resolve(service).resolve("target").resolve(service + ".jar");
     }
 
-    private Process start(EnrolledCluster cluster, String service, String option) throws IOException {
-        String rules = Files.readString(EXAMPLE.resolve(service + ".hcl")).replaceAll("#.*", "");
-        String addresses = SERVERS.stream()
+    private Process start(EnrolledCluster cluster, List<String> servers, String service, String option)
+            throws IOException {
+        String addresses = servers.stream()
                 .map(server -> "https://127.0.0.1:" + cluster.httpsPort(server))
                 .collect(Collectors.joining(","));
         ProcessBuilder builder = new ProcessBuilder(
@@ -138,7 +241,7 @@ final class SpringBootExampleTest {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
         builder.environment().put("PRAETOR_ADDRESSES", addresses);
-        builder.environment().put("PRAETOR_TOKEN", cluster.token(rules));
+        builder.environment().put("PRAETOR_TOKEN", cluster.token(rules(service)));
         Process process = builder.start();
         applications.add(process);
         return process;
@@ -187,13 +290,14 @@ final class SpringBootExampleTest {
                 .failFast(() -> assertThat(applications)
                         .as("%s", Files.readString(log()))
                         .allMatch(Process::isAlive))
-                .untilAsserted(() ->
-                        assertThat(price()).as("%s", Files.readString(log())).isEqualTo(expected));
+                .untilAsserted(() -> assertThat(price(shopPort))
+                        .as("%s", Files.readString(log()))
+                        .isEqualTo(expected));
     }
 
     /** Returns the response body, or the failure. */
-    private String price() {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + shopPort + "/price"))
+    private String price(int port) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/price"))
                 .timeout(Duration.ofMinutes(1))
                 .build();
         return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())

@@ -2,6 +2,7 @@ package dev.praetor.interop.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.ulisesbocchio.jasyptspringboot.annotation.EnableEncryptableProperties;
 import dev.praetor.client.Keys;
@@ -25,6 +26,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
 
 /** Libraries that replace the starter's property sources: Jasypt, and Spring Cloud's {@code /actuator/refresh}. */
 @PraetorTest
@@ -107,6 +109,9 @@ final class SharedEnvironmentTest {
 
     @Test
     void jasyptDecryptsChangesAndTheCopyStaysEncrypted(PraetorClient client, @TempDir Path directory) {
+        assumeTrue(
+                ClassUtils.isPresent("org.springframework.boot.env.EnvironmentPostProcessor", null),
+                "Jasypt does not start on this Spring Boot");
         String[] properties = {IMPORT, "jasypt.encryptor.password=test", "praetor.last-known=" + directory};
         ConfigurableApplicationContext context = applications.run(Encrypted.class, properties);
         StringEncryptor encryptor = context.getBean(StringEncryptor.class);
