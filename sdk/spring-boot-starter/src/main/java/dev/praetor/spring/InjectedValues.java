@@ -2,11 +2,9 @@ package dev.praetor.spring;
 
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -135,7 +133,7 @@ final class InjectedValues {
         Class<?> type = injection.type().getType();
         try {
             String text = environment.resolveRequiredPlaceholders(injection.expression());
-            if (!text.contains("#{") && (BeanUtils.isSimpleValueType(type) || type == Duration.class)) {
+            if (!text.contains("#{") && PropertiesBinder.isSimple(type)) {
                 beans.getTypeConverter().convertIfNecessary(text, type, injection.type());
             }
             return true;

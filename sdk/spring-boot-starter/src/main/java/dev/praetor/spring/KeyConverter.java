@@ -35,6 +35,8 @@ record KeyConverter(Import location, Environment environment) {
     private static final Pattern OUTSIDE_BRACKETS = Pattern.compile("(?:^|])[^\\[]*");
     private static final Pattern DOCUMENT_SYNTAX = Pattern.compile("^[{#]|^---|:\\s|=|\\R");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?m)^[\\w.-]+ *(:\\s|=)");
+    private static final Pattern COMMON_PROFILE = Pattern.compile(
+            "(?i)(local|dev|development|test|qa|sit|uat|stage|staging|preprod|prod|prd|production)\\d*");
 
     /** Spring has already evaluated these when the keys are read. */
     private static final Pattern TOO_LATE =
@@ -63,7 +65,7 @@ record KeyConverter(Import location, Environment environment) {
 
     /** Adds the general documents, those of each profile, and then the single keys. */
     private void addTree(SortedMap<String, String> keys, List<PropertySource<?>> sources) {
-        requireOwnLayout(keys);
+        requireExtension(keys);
         List<Document> general = new ArrayList<>();
         Map<String, List<Document>> byProfile = new LinkedHashMap<>();
         profiles().forEach(profile -> byProfile.put(profile, new ArrayList<>()));
@@ -82,6 +84,7 @@ record KeyConverter(Import location, Environment environment) {
                 rank.addAll(load(key, format, text));
             }
         });
+        requireNoInactiveProfile(general);
         addUnambiguous(general, sources);
         byProfile.values().forEach(documents -> addUnambiguous(documents, sources));
         sources.add(singles(singles));
@@ -108,27 +111,49 @@ record KeyConverter(Import location, Environment environment) {
                 && !DOCUMENT_SYNTAX.matcher(value).find();
     }
 
-    /** Rejects keys that look like Spring Cloud Consul's, because they would mean something else here. */
-    private void requireOwnLayout(SortedMap<String, String> keys) {
-        String remedy = " To keep Spring Cloud Consul's layout, import " + ConsulLayout.SCHEME + " instead.";
-        List<String> names =
-                keys.keySet().stream().filter(key -> !key.endsWith("/")).toList();
+    /** Rejects Spring Cloud Consul's {@code data} key, which would be a property with that name here. */
+    private void requireExtension(SortedMap<String, String> keys) {
         String data = location.prefix() + "data";
-        if (names.equals(List.of(data))
+        if (keys.keySet().stream().allMatch(key -> key.endsWith("/") || key.equals(data))
                 && ASSIGNMENT.matcher(keys.getOrDefault(data, "")).find()) {
             throw new InvalidConfigException(data + " looks like a document, but has no extension. Rename it to"
-                    + " application.yml or application.properties." + remedy);
+                    + " application.yml or application.properties. To keep Spring Cloud Consul's layout, import "
+                    + ConsulLayout.SCHEME + " instead.");
         }
-        String application = environment.getProperty("spring.application.name", "application");
-        List<String> variants = names.stream()
-                .filter(key -> Format.ofDocument(key) != null && !stem(key).startsWith(PROFILE_DOCUMENT))
-                .filter(key ->
-                        stem(key).startsWith(application + "-") || stem(key).contains(","))
-                .toList();
-        if (!variants.isEmpty()) {
-            throw new InvalidConfigException(String.join(" and ", variants) + " would apply under every profile. Name a"
-                    + " profile's document application-PROFILE, and give other documents a name that does not look like"
-                    + " one." + remedy);
+    }
+
+    /**
+     * Rejects a general document that seems to be meant for an inactive profile, such as {@code shop-prod.yml}.
+     *
+     * <p>Spring knows only the active profiles, and {@code shop-db.yml} is a valid name for a general document. So a
+     * suffix counts as a profile only if it is a common one or follows a comma, or if another suffix is an active profile.
+     */
+    private void requireNoInactiveProfile(List<Document> general) {
+        String start = environment.getProperty("spring.application.name", "application") + "-";
+        SortedMap<String, String> suffixes = new TreeMap<>();
+        for (Document document : general) {
+            String stem = stem(document.key());
+            if (!document.conditional() && (stem.contains(",") || stem.startsWith(start))) {
+                suffixes.put(
+                        document.key(), stem.substring(stem.contains(",") ? stem.indexOf(',') + 1 : start.length()));
+            }
+        }
+        List<String> active = profiles();
+        if (active.containsAll(suffixes.values())) {
+            return;
+        }
+        List<String> renames = new ArrayList<>();
+        suffixes.forEach((key, suffix) -> {
+            if (active.contains(suffix)
+                    || stem(key).contains(",")
+                    || COMMON_PROFILE.matcher(suffix).matches()) {
+                renames.add(key + " to " + PROFILE_DOCUMENT + suffix + key.substring(key.lastIndexOf('.')));
+            }
+        });
+        if (!renames.isEmpty()) {
+            throw new InvalidConfigException(String.join(" and ", suffixes.keySet()) + " would apply under every"
+                    + " profile. Rename each profile's document, such as " + String.join(" and ", renames)
+                    + ". If a document should always apply, remove the profile from its name.");
         }
     }
 
@@ -137,6 +162,7 @@ record KeyConverter(Import location, Environment environment) {
         record Setting(Document document, String value) {}
         Map<String, Setting> settings = new HashMap<>();
         for (Document document : documents) {
+            SortedMap<String, List<String>> conflicts = new TreeMap<>();
             for (String name : document.source().getPropertyNames()) {
                 String value = String.valueOf(document.source().getProperty(name));
                 Setting other = settings.put(canonical(name), new Setting(document, value));
@@ -144,10 +170,16 @@ record KeyConverter(Import location, Environment environment) {
                         && !other.document().key().equals(document.key())
                         && !other.value().equals(value)
                         && (other.document().conditional() || !document.conditional())) {
-                    throw new InvalidConfigException(other.document().key() + " and " + document.key() + " both set "
-                            + name + ", and neither takes precedence. Remove it from one, or name a profile's document"
-                            + " application-PROFILE.");
+                    conflicts
+                            .computeIfAbsent(other.document().key(), any -> new ArrayList<>())
+                            .add(name);
                 }
+            }
+            if (!conflicts.isEmpty()) {
+                String other = conflicts.firstKey();
+                throw new InvalidConfigException(other + " and " + document.key() + " both set " + conflicts.get(other)
+                        + " to different values, and neither takes precedence. Keep each property in one of them. If"
+                        + " they are for different profiles, name them like application-prod.yml.");
             }
             sources.add(document.source());
         }

@@ -1,6 +1,7 @@
 package dev.praetor.spring;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -38,6 +39,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.format.support.FormattingConversionService;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.util.unit.DataSize;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 import org.springframework.validation.Validator;
@@ -89,12 +91,16 @@ final class PropertiesBinder {
                 List<Method> setters = Stream.of(target.getType().toClass().getMethods())
                         .filter(method -> method.getName().equalsIgnoreCase(setter) && method.getParameterCount() == 1)
                         .toList();
-                if (setters.size() == 1
-                        && BeanUtils.isSimpleValueType(setters.get(0).getParameterTypes()[0])) {
+                if (setters.size() == 1 && isSimple(setters.get(0).getParameterTypes()[0])) {
                     binder.bind(name, Bindable.of(setters.get(0).getParameterTypes()[0]));
                 }
             }
         }
+    }
+
+    /** Returns whether a type has a single value, whose conversion runs none of the application's constructors. */
+    static boolean isSimple(Class<?> type) {
+        return BeanUtils.isSimpleValueType(type) || type == Duration.class || type == DataSize.class;
     }
 
     private Binder binder(ConfigurableEnvironment environment) {

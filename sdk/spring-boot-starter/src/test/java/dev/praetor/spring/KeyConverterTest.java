@@ -124,8 +124,8 @@ final class KeyConverterTest {
 
         assertThatThrownBy(() -> convert("shop-dev.yml", "a: 1", "shop-prod.yml", "b: 2"))
                 .hasMessageContaining("app/shop-dev.yml and app/shop-prod.yml would apply under every profile");
-        assertThatThrownBy(() -> convert("db-dev.yml", "maxSize: 1", "db-prod.yml", "max-size: 2"))
-                .hasMessageContaining("app/db-dev.yml and app/db-prod.yml both set max-size");
+        assertThatThrownBy(() -> convert("db-dev.yml", "{maxSize: 1, url: a}", "db-prod.yml", "{max-size: 2, url: b}"))
+                .hasMessageContaining("app/db-dev.yml and app/db-prod.yml both set [max-size, url]");
         assertThatThrownBy(() -> convert("data", "color: blue")).hasMessageContainingAll("app/data", "praetor-consul:");
         assertThat(convert(
                         "a.yml",
@@ -135,6 +135,32 @@ final class KeyConverterTest {
                         "c.yml",
                         "{spring.config.activate.on-profile: default, y: 2}"))
                 .isEqualTo(Map.of("x", 1, "y", 2));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        dev | shop.yml    | shop-prod.yml        | app/shop-prod.yml to application-prod.yml
+        dev | shop.yml    | shop,blue.properties | app/shop,blue.properties to application-blue.properties
+        eu  | shop-eu.yml | shop-us.yml          | app/shop-eu.yml to application-eu.yml
+        """)
+    void documentOfAnInactiveProfileMustBeRenamed(String profile, String first, String second, String rename) {
+        environment.setProperty("spring.application.name", "shop");
+        environment.setActiveProfiles(profile);
+
+        assertThatThrownBy(() -> convert(first, "a: 1", second, "b: 2")).hasMessageContainingAll(second, rename);
+    }
+
+    @Test
+    void documentsMayBeNamedAfterTheApplication() {
+        environment.setProperty("spring.application.name", "shop");
+        environment.setActiveProfiles("prod");
+
+        assertThat(convert("shop-db.yml", "a: 1", "shop-mail.yml", "b: 2")).isEqualTo(Map.of("a", 1, "b", 2));
+        assertThat(convert("shop.yml", "a: 1", "shop-prod.yml", "b: 2")).isEqualTo(Map.of("a", 1, "b", 2));
+        assertThat(convert(
+                        "shop-dev.yml", "{spring.config.activate.on-profile: dev, a: 1}",
+                        "shop-prod.yml", "{spring.config.activate.on-profile: prod, a: 2}"))
+                .isEqualTo(Map.of("a", 2));
     }
 
     @Test

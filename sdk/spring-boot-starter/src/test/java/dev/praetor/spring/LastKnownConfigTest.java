@@ -32,6 +32,16 @@ final class LastKnownConfigTest {
     }
 
     @Test
+    void readsACopyThatVersion050Saved() throws IOException {
+        Files.writeString(
+                directory.resolve("praetor-config-d422163b-9668-3743-ad39-63d4aac17747.properties"),
+                "#praetor:app/\napp/application.yml=a\\: 1\\n\ncount=1\n");
+
+        assertThat(new LastKnownConfig(directory, new Import("app/", true)).read(VALIDATED))
+                .isEqualTo(KeyConverterTest.keys("application.yml", "a: 1\n"));
+    }
+
+    @Test
     void remembersABoundedNumberOfSuspectsUntilOneSucceeds() throws IOException {
         LastKnownConfig copy = new LastKnownConfig(directory, new Import("app/", true));
         for (int i = 0; i < 20; i++) {

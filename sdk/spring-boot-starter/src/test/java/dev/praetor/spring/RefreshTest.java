@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.praetor.client.ConfigReport;
 import dev.praetor.client.Keys;
 import dev.praetor.testing.PraetorServer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,8 @@ final class RefreshTest {
     /** Stands for a third party's class. */
     public static final class Pool {
         public void setConnectionTimeout(long millis) {}
+
+        public void setMaxAge(Duration age) {}
     }
 
     @EnableConfigurationProperties({Mail.class, TestApplication.Shop.class})
@@ -136,7 +139,8 @@ final class RefreshTest {
     @Test
     void valuesThatWouldFailTheNextStartAreRejected(CapturedOutput log) {
         try (ConfigurableApplicationContext context = run()) {
-            for (String name : List.of("logging.level.shop", "pool.connection-timeout", "shop.limit", "retries")) {
+            for (String name :
+                    List.of("logging.level.shop", "pool.connection-timeout", "pool.max-age", "shop.limit", "retries")) {
                 ConfigReport report = change(name, "hunter2");
                 assertThat(report.status()).isEqualTo(REJECTED);
                 assertThat(report.reason()).contains(name).doesNotContain("hunter2");
