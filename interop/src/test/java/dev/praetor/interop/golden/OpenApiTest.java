@@ -70,6 +70,7 @@ final class OpenApiTest {
         GET    | praetor/features |
         GET    | praetor/health |
         GET    | praetor/history |
+        POST   | praetor/kv-check/a.json | {
         GET    | praetor/migration |
         GET    | praetor/search?q=web |
         PUT    | praetor/config?dry-run | [{"Kind": "service-defaults", "Name": "db"}]

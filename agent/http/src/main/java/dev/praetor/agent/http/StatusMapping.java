@@ -3,6 +3,7 @@ package dev.praetor.agent.http;
 import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.history.HistoryException;
 import dev.praetor.protocol.RpcException;
 import org.slf4j.Logger;
@@ -30,6 +31,9 @@ public final class StatusMapping {
     }
 
     private static Response rpcError(RpcException error) {
+        if (error.code() == ErrorCode.INVALID_VALUE) {
+            return Response.text(400, ErrorMessages.original(error));
+        }
         HistoryException history = HistoryException.of(error);
         if (history == null) {
             return Response.text(status(error.code()), message(error));
@@ -45,7 +49,6 @@ public final class StatusMapping {
 
     private static int status(ErrorCode code) {
         return switch (code) {
-            case INVALID_VALUE -> 400;
             case QUERY_NOT_FOUND -> 404;
             case CONFLICT -> 409;
             case RATE_LIMITED, TOO_MANY_CHECKS -> 429;
