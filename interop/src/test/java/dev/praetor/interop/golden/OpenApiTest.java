@@ -74,6 +74,7 @@ final class OpenApiTest {
         GET    | praetor/health |
         PUT    | praetor/sync?prefix=shop&message=m | {"Set": [{"Key": "shop/a", "Value": "MQ=="}]}
         GET    | praetor/history |
+        POST   | praetor/kv-check/a.json | {
         GET    | praetor/migration |
         GET    | praetor/search?q=web |
         PUT    | praetor/config?dry-run | [{"Kind": "service-defaults", "Name": "db"}]
