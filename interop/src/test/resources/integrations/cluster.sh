@@ -16,15 +16,20 @@ api() { curl -sS -m 30 --fail-with-body -H "X-Consul-Token: $CONSUL_HTTP_TOKEN" 
 # Tests whether a command's output, without white space, matches a pattern: prints PATTERN COMMAND...
 prints() { [[ $("${@:2}" 2>&1 | tr -d ' \n') =~ $1 ]]; }
 
-# Starts a server with the page's history settings, and a client agent with the given name. Exports the management token.
-start_cluster() {
+# Starts a server with the page's history settings, and exports the management token.
+start_server() {
     mkdir server
     cp history.hcl server/
     praetor init -config-dir=server -node=s1 -bind=127.0.0.2 -client=127.0.0.2 >init.log
-    praetor agent -config-dir=server >server.log 2>&1 &
+    praetor agent -config-dir=server -pid-file=server.pid >>server.log 2>&1 &
     CONSUL_HTTP_TOKEN=$(<server/management.token)
     export CONSUL_HTTP_TOKEN
     await responds "http://127.0.0.2:8500/v1/catalog/nodes?token=$CONSUL_HTTP_TOKEN" '"s1"'
+}
+
+# Starts a server, and a client agent with the given name.
+start_cluster() {
+    start_server
     praetor join-token create -http-addr=127.0.0.2:8500 >join.token
     praetor join -config-dir=client -node="$1" -bind=127.0.0.1 @join.token >join.log
     praetor agent -config-dir=client >client.log 2>&1 &

@@ -28,8 +28,9 @@ start() {
     done
 }
 
+# stop SETTING: sends the signal that the setting names.
 stop() {
-    ! running || kill -s "$(setting KillSignal | sed s/^SIG//)" "$(cat /run/praetor.pid)"
+    ! running || kill -s "$(setting "$1" | sed s/^SIG//)" "$(cat /run/praetor.pid)"
     while running; do sleep 0.1; done
     for name in $(setting RuntimeDirectory); do
         rm -rf "/run/${name:?}"
@@ -39,8 +40,8 @@ stop() {
 case $* in
     'enable praetor') ;;
     'start praetor' | 'enable --now praetor') start ;;
-    'stop praetor') stop ;;
-    'restart praetor') stop; start ;;
+    'stop praetor') stop KillSignal ;;
+    'restart praetor') stop RestartKillSignal; start ;;
     'reload praetor') sh -c "$(setting ExecReload | sed "s/\${MAINPID}/$(cat /run/praetor.pid)/")" ;;
     *) echo "systemctl $*: not supported on a test machine" >&2; exit 1 ;;
 esac

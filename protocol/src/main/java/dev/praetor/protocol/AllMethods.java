@@ -47,6 +47,7 @@ public final class AllMethods {
                     QueryMethods.class,
                     RecoveryMethods.class,
                     ReplicaMethods.class,
+                    RestartMethods.class,
                     SessionMethods.class,
                     SettingsMethods.class,
                     SidecarMethods.class,

@@ -10,10 +10,11 @@ import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.raft.Bootstrap;
 import dev.praetor.server.raft.MissingClusterWarning;
+import dev.praetor.server.restart.RestartWindows;
 import dev.praetor.server.settings.ServerSettings;
 
 /** Cluster membership: bootstrapping Raft, and reconciling gossip members with the catalog and Raft. */
-record MembershipModule(CleanupModule cleanup) implements ServerModule {
+record MembershipModule(CleanupModule cleanup, RestartWindows restarts) implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
@@ -30,6 +31,7 @@ record MembershipModule(CleanupModule cleanup) implements ServerModule {
                         tools.serverRule(),
                         context.agentlessReserved(),
                         cleanup::keeps,
+                        restarts::covers,
                         tools.leaderObserver(),
                         tools.clock(),
                         tools.timers(),

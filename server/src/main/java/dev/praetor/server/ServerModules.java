@@ -39,6 +39,8 @@ import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.probe.ProbeModule;
 import dev.praetor.server.recovery.RecoveryModule;
 import dev.praetor.server.replicas.ReplicaModule;
+import dev.praetor.server.restart.RestartModule;
+import dev.praetor.server.restart.RestartWindows;
 import dev.praetor.server.settings.ServerSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +50,7 @@ final class ServerModules {
 
     final OperatorModule operator = new OperatorModule();
     final SettingsModule clusterSettings = new SettingsModule();
-    final CleanupModule cleanup = new CleanupModule();
+    final CleanupModule cleanup;
     final BackupModule backups = new BackupModule();
     final AgentlessModule agentless = new AgentlessModule();
     final SessionModule sessions;
@@ -62,6 +64,8 @@ final class ServerModules {
     final List<ServerModule> all;
 
     ServerModules(ServerSettings settings, ServerTools tools, ServerExtensions extensions) {
+        RestartWindows restarts = new RestartWindows(tools.clock());
+        cleanup = new CleanupModule(restarts::covers);
         sessions = new SessionModule(tools.clock(), tools.timers());
         heartbeats = new HeartbeatModule(settings.datacenter(), tools);
         history = new HistoryModule(settings, tools);
@@ -84,7 +88,8 @@ final class ServerModules {
                 operator,
                 heartbeats,
                 cleanup,
-                new MembershipModule(cleanup),
+                new RestartModule(restarts),
+                new MembershipModule(cleanup, restarts),
                 (registry, context) -> context.replication().forEachLeaderTask(registry::leaderTask),
                 backups,
                 new CaModule(),

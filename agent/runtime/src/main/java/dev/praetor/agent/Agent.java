@@ -38,6 +38,7 @@ public final class Agent implements AutoCloseable {
     private final LocalComponents local;
     private final MeshModule mesh;
     private final GracefulLeave gracefulLeave;
+    private final PlannedRestart restart;
     private final HttpListeners listeners;
 
     private Agent(AgentContext agent, DnsSettings dnsSettings) {
@@ -52,12 +53,15 @@ public final class Agent implements AutoCloseable {
         mesh = MeshModule.install(agent, http);
         gracefulLeave = new GracefulLeave(agent, local);
         new SelfDescription(agent, local.stats(), expiry).register(http, local, gracefulLeave);
+        restart = new PlannedRestart(agent, local);
+        restart.register(http.guard());
         new AdoptEndpoint(agent).register(http.guard());
         new DoctorEndpoint(agent.config, agent.tls, agent::pools, agent.clock, agent.timers, features, mesh.proxies())
                 .register(agent.routes, http.api(), http.guard());
         RemoteExec.register(events, agent.config, agent.router, agent.tokens::ofAgent, agent.blocking);
         DnsServer dns = DnsPort.install(agent, dnsSettings, http.cache());
         listeners = HttpListeners.install(agent, http.settings());
+        restart.install(listeners);
         GrpcPorts.install(agent, listeners, dns, mesh.proxies());
         HostTelemetry.register(agent.config, agent.metrics, agent.timers, agent.blocking);
         new RuntimeTelemetry(agent.metrics, Version.RELEASE);
@@ -141,6 +145,24 @@ public final class Agent implements AutoCloseable {
      */
     public Reply<Done> leave() {
         return gracefulLeave.leave();
+    }
+
+    /**
+     * Tells the servers about a planned restart, and makes {@link #close} finish the HTTP requests and save the check
+     * results. The reply never fails, and holds a warning if the servers will not keep the node healthy.
+     */
+    public Reply<List<String>> announceRestart() {
+        return restart.announce();
+    }
+
+    /** Returns whether a restart has been announced, also through the API. Call before {@link #close}. */
+    public boolean isRestarting() {
+        return restart.isPlanned();
+    }
+
+    /** Makes {@link #close} save the check results for the next start. */
+    public void keepCheckResults() {
+        restart.keepResults();
     }
 
     /** Returns the metrics of the last complete interval, in the format that SIGUSR1 prints. */

@@ -13,7 +13,7 @@ import java.util.concurrent.Executors;
  * The hooks and resources that the host process provides to an agent.
  *
  * @param ready called once, when the agent is running and has joined the configured members; must not block
- * @param left starts the shutdown after a leave request, without waiting for it
+ * @param left starts the shutdown after a leave or restart request, without waiting for it
  * @param reload reloads the configuration
  * @param fatal terminates the process
  * @param logs the source of log lines for {@code /v1/agent/monitor}

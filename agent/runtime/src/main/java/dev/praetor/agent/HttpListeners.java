@@ -9,6 +9,7 @@ import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.NetworkKeys;
 import dev.praetor.agent.http.BindErrors;
 import dev.praetor.agent.http.HttpServer;
+import dev.praetor.agent.http.InheritedSockets;
 import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.http.UnixSocketFile;
 import dev.praetor.agent.start.StartException;
@@ -22,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,12 +64,17 @@ final class HttpListeners {
         HttpServer server = new HttpServer(agent.routes, settings, telemetry, audit, agent.clock, shared);
         HttpListeners listeners = new HttpListeners(server, agent.config, agent.tls::https);
         server.setAccepting(false);
-        agent.lifecycle.onStart(Start.LISTEN, () -> listeners.open(agent.config.network()));
+        agent.lifecycle.onStart(Start.LISTEN, () -> listeners.open(agent.config));
         agent.lifecycle.onStart(Start.SERVE, () -> server.setAccepting(true));
         agent.lifecycle.onStop(Stop.LISTEN, server::stopListening);
         agent.lifecycle.onStop(Stop.ANNOUNCE, listeners::logStopping);
         agent.lifecycle.onStop(Stop.TRANSPORTS, server::close);
         return listeners;
+    }
+
+    /** Stops accepting connections, and blocks until the requests in progress have their responses. */
+    void drain() {
+        server.drain();
     }
 
     EventLoopGroup loops() {
@@ -76,6 +83,24 @@ final class HttpListeners {
 
     UnixSocketFile socketOwner() {
         return owner;
+    }
+
+    /** A server inherits no sockets, because it may start again in the same process, after it has closed them. */
+    private void open(RuntimeConfig config) throws StartException {
+        InheritedSockets inherited;
+        try {
+            inherited = InheritedSockets.of(
+                    config.node().server() ? Map.of() : System.getenv(),
+                    ProcessHandle.current().pid());
+        } catch (IOException e) {
+            throw new StartException(String.valueOf(e.getMessage()));
+        }
+        server.inherit(inherited);
+        open(config.network());
+        if (!inherited.unused().isEmpty()) {
+            throw new StartException("The service manager listens on " + String.join(", ", inherited.unused())
+                    + ", which is not an HTTP or HTTPS address of this agent. Correct ListenStream in the socket unit");
+        }
     }
 
     private void open(NetworkConfig network) throws StartException {

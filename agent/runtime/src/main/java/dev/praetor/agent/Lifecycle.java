@@ -34,6 +34,8 @@ final class Lifecycle {
 
     /** {@code SERVICES} and {@code TRANSPORTS} wait for files, threads and sockets, so their actions run in parallel. */
     enum Stop {
+        /** Everything still works, so requests can finish. */
+        DRAIN,
         LISTEN,
         JOBS,
         CACHES,

@@ -28,6 +28,7 @@ import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.Registrar;
+import dev.praetor.agent.local.SavedResult;
 import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.local.StoredDefinitions;
 import dev.praetor.agent.local.UnknownServiceException;
@@ -264,13 +265,21 @@ public final class LocalComponents implements AutoCloseable {
         return new LocalStats(state, checks);
     }
 
-    /** Restores persisted definitions and starts anti-entropy. Blocks on file reads. */
-    public void start() {
+    /** Restores persisted definitions and check results, and starts anti-entropy. Blocks on file reads. */
+    public void start(List<SavedResult> results) {
         StoredDefinitions stored = store.load();
-        registrar.restore(stored, clock.wallMillis() / 1000);
+        registrar.restore(stored, results, clock.wallMillis() / 1000);
         antiEntropy.start(stored.sentTags(), registrar::deregisterService);
         centralConfig.start();
         criticalServices.start();
+    }
+
+    /** Stops syncing, so that the catalog gets nothing newer, and returns the results of all checks. */
+    List<SavedResult> finalResults() {
+        antiEntropy.close();
+        return state.snapshot().checks().values().stream()
+                .map(check -> checks.resultOf(check.check()))
+                .toList();
     }
 
     @Override

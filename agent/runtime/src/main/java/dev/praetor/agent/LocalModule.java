@@ -45,7 +45,7 @@ final class LocalModule {
             if (agent.pools().lan() instanceof HeartbeatPool heartbeats) {
                 local.followAdmission(heartbeats);
             }
-            local.start();
+            local.start(PlannedRestart.resume(agent));
         });
         agent.lifecycle.commitReloadWith(changed -> {
             ScriptPermission scripts = new ScriptPermission(

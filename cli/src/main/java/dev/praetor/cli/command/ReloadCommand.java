@@ -73,7 +73,7 @@ public final class ReloadCommand implements Command {
                 : "changed from " + change.before() + " to " + change.after();
     }
 
-    private static void warn(AgentResponse response, Terminal terminal) {
+    static void warn(AgentResponse response, Terminal terminal) {
         String warning = response.headers().get("x-praetor-warning");
         if (warning != null) {
             terminal.error().println("Warning: " + warning);

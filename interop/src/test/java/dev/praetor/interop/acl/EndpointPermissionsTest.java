@@ -49,6 +49,7 @@ class EndpointPermissionsTest {
             Set.of("GET /v1/agent/connect/ca/leaf/", "POST /v1/peering/establish");
 
     private static final String LEAVE = "PUT /v1/agent/leave";
+    private static final String RESTART = "PUT /v1/praetor/restart";
     private static final Set<String> FILTERED_OUTCOMES = Set.of("hidden", "silent");
     private static final Pattern OPERATION_ERROR =
             Pattern.compile("\"What\": ?\"(Permission denied(?:[^\"\\\\]|\\\\.)*)\"");
@@ -88,6 +89,14 @@ class EndpointPermissionsTest {
     }
 
     private Stream<DynamicTest> rows(@Nullable RealConsul consul) {
+        startAgent(consul);
+        return PermissionRow.of("endpoint-rights.txt").stream()
+                .filter(row -> consul == null || !row.subject().contains(PRAETOR_PREFIX))
+                .filter(row -> consul == null || !STRICTER_THAN_CONSUL.contains(row.subject()))
+                .map(row -> row.test(consul, this::check));
+    }
+
+    private void startAgent(@Nullable RealConsul consul) {
         agent = AclAgent.start(
                 directory,
                 consul,
@@ -105,10 +114,6 @@ class EndpointPermissionsTest {
                 "{\"Node\": \"n2\", \"Coord\": {\"Vec\": [0,0,0,0,0,0,0,0], \"Error\": 1.5, \"Height\": 0.00001}}");
         agent.put("/v1/event/fire/deploy", "");
         resetData();
-        return PermissionRow.of("endpoint-rights.txt").stream()
-                .filter(row -> consul == null || !row.subject().contains(PRAETOR_PREFIX))
-                .filter(row -> consul == null || !STRICTER_THAN_CONSUL.contains(row.subject()))
-                .map(row -> row.test(consul, this::check));
     }
 
     /** Restores the data that earlier rows may have changed. */
@@ -172,6 +177,11 @@ class EndpointPermissionsTest {
                     .as(grant.rules())
                     .isIn(grant.allows() ? List.of("") : List.of(expected(row, token), errorWithoutAccessor(row)));
             changed = grant.allows() && !NEEDS_NO_RESET.matcher(row.subject()).lookingAt();
+            if (changed && row.subject().equals(RESTART)) {
+                agent.close();
+                startAgent(null);
+                return;
+            }
             if (changed && row.subject().equals(LEAVE)) {
                 return;
             }

@@ -16,15 +16,15 @@ public record PatroniNode(String name, int port, int control) {
     private static final String OWNER = "postgres";
 
     /**
-     * Starts Patroni, which shuts down PostgreSQL when it gets SIGTERM.
+     * Writes {@code NAME.yml}, and creates the node's directory.
      *
      * @param settings YAML with the keys {@code scope} and {@code consul}
      * @param timing the value of {@code bootstrap.dcs}
      */
-    public Process start(Path directory, String settings, String timing) throws IOException {
+    public Path configure(Path directory, String settings, String timing) throws IOException {
         ExternalProgram.require("patroni");
         Path home = Files.createDirectory(directory.resolve(name));
-        Path configuration = Files.writeString(directory.resolve(name + ".yml"), """
+        return Files.writeString(directory.resolve(name + ".yml"), """
             name: %1$s
             restapi: {listen: "127.0.0.1:%3$d", connect_address: "127.0.0.1:%3$d"}
             %4$s
@@ -42,6 +42,12 @@ public record PatroniNode(String name, int port, int control) {
               authentication: {superuser: {username: postgres}, replication: {username: copier}}
             """.formatted(
                         name, port, control, settings, home, Postgres.binDirectory(), timing));
+    }
+
+    /** {@linkplain #configure Configures} and starts Patroni, which shuts down PostgreSQL when it gets SIGTERM. */
+    public Process start(Path directory, String settings, String timing) throws IOException {
+        Path configuration = configure(directory, settings, timing);
+        Path home = directory.resolve(name);
         List<String> command = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
             // PostgreSQL refuses to run as root.

@@ -35,8 +35,14 @@ public final class IsolatedScript {
      * @param script relative to the test resources
      */
     public static void assertPasses(Path script, Path directory, String... arguments) {
+        assertPasses(TIMEOUT, script, directory, arguments);
+    }
+
+    /** Like {@link #assertPasses(Path, Path, String...)}, for a long script. Returns its output. */
+    public static String assertPasses(Duration timeout, Path script, Path directory, String... arguments) {
         List.of("unshare", "ip", "bash", "curl").forEach(ExternalProgram::require);
-        Prerequisites.assume(run(directory, List.of("true")).status() == 0, "needs a machine that allows containers");
+        Prerequisites.assume(
+                run(TIMEOUT, directory, List.of("true")).status() == 0, "needs a machine that allows containers");
         List<String> command = new ArrayList<>(
                 List.of("env", "-i", "PATH=" + System.getenv("PATH"), "JAVA_HOME=" + System.getProperty("java.home")));
         AgentEnvironment.INHERITED.forEach((name, value) -> command.add(name + "=" + value));
@@ -49,12 +55,14 @@ public final class IsolatedScript {
                 Executable.path()));
         command.addAll(List.of(arguments));
 
-        assertThat(run(directory, command).assertSuccess()).contains("PASSED");
+        String output = run(timeout, directory, command).assertSuccess();
+        assertThat(output).contains("PASSED");
+        return output;
     }
 
-    private static ExternalProgram.Result run(Path directory, List<String> command) {
+    private static ExternalProgram.Result run(Duration timeout, Path directory, List<String> command) {
         return ExternalProgram.runToExit(
-                TIMEOUT,
+                timeout,
                 directory,
                 Map.of(),
                 Stream.concat(UNSHARE.stream(), command.stream()).toList());

@@ -46,17 +46,22 @@ final class IntegrationsTest {
     }
 
     private void run(String tool) throws IOException {
+        String binary = binary(tool);
+        extractPage(directory);
+        IsolatedScript.assertPasses(Path.of("integrations", tool + ".sh"), directory, binary);
+    }
+
+    /** Returns a tool's executable, or skips the test. */
+    static String binary(String tool) {
         String variable = tool.toUpperCase(Locale.ROOT) + "_BINARY";
         String binary = System.getenv().getOrDefault(variable, "");
         Prerequisites.assume(!binary.isEmpty(), variable + " is not set");
         ExternalProgram.require("python3");
-        extractPage();
-
-        IsolatedScript.assertPasses(Path.of("integrations", tool + ".sh"), directory, binary);
+        return binary;
     }
 
     /** Writes the page's files, and its commands to {@code commands.txt}. Only the configuration directory differs. */
-    private void extractPage() throws IOException {
+    static void extractPage(Path directory) throws IOException {
         String page = Files.readString(Executable.root().resolve("docs/integrations.md"))
                 .replace("/etc/praetor/", directory.resolve("client") + "/");
         List<String> commands = new ArrayList<>();

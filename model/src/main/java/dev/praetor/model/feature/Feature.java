@@ -80,6 +80,9 @@ public record Feature(String name) {
     /** The receipts that make everyday writes safe to repeat. */
     public static final Feature RECEIPTS = new Feature("receipts");
 
+    /** The planned restart of a client agent. It stores nothing. */
+    public static final Feature RESTARTS = new Feature("restarts");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }

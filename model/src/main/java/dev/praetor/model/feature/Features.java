@@ -21,6 +21,7 @@ public final class Features {
             Feature.MIGRATION_LOG,
             Feature.PEERING,
             Feature.RECEIPTS,
+            Feature.RESTARTS,
             Feature.SERVICE_LIST,
             Feature.SETTINGS,
             Feature.SETTINGS_ADOPT,

@@ -1,23 +1,36 @@
 package dev.praetor.server.cleanup;
 
+import dev.praetor.gossip.Member;
 import dev.praetor.protocol.settings.CleanupSettings;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Dead node cleanup. Thread-safe once registered. */
 public final class CleanupModule implements ServerModule {
 
+    private final Predicate<Member> restarting;
     private @Nullable NodeCleanup task;
+
+    /** @param restarting whether a member is in a planned restart, and must not be removed yet */
+    public CleanupModule(Predicate<Member> restarting) {
+        this.restarting = restarting;
+    }
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
         task = registry.leaderTask(
                 "node_cleanup",
                 executor -> new NodeCleanup(
-                        context.consensus(), context.members(), context.clock(), context.timers(), executor));
+                        context.consensus(),
+                        context.members(),
+                        restarting,
+                        context.clock(),
+                        context.timers(),
+                        executor));
         context.members().events().add(task);
         context.members().events().add(new ReturningClients(task, context.consensus(), context.events()));
     }

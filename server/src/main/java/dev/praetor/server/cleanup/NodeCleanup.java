@@ -16,6 +16,7 @@ import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,7 @@ final class NodeCleanup implements LeaderTask, PoolListener {
 
     private final Consensus consensus;
     private final Membership members;
+    private final Predicate<Member> restarting;
     private final Clock clock;
     private final Executor executor;
     private final TaskSchedule schedule;
@@ -43,9 +45,16 @@ final class NodeCleanup implements LeaderTask, PoolListener {
     private int countedClients;
     private long eventsSinceCount;
 
-    NodeCleanup(Consensus consensus, Membership members, Clock clock, Timers timers, Executor executor) {
+    NodeCleanup(
+            Consensus consensus,
+            Membership members,
+            Predicate<Member> restarting,
+            Clock clock,
+            Timers timers,
+            Executor executor) {
         this.consensus = consensus;
         this.members = members;
+        this.restarting = restarting;
         this.clock = clock;
         this.executor = executor;
         this.schedule = new TaskSchedule(timers, executor);
@@ -154,7 +163,8 @@ final class NodeCleanup implements LeaderTask, PoolListener {
         }
         for (String name : overdue) {
             // The event for the agent's return may still be queued behind this step.
-            if (members.membersNamed(name).stream().anyMatch(NodeCleanup::isFailedClient)) {
+            if (members.membersNamed(name).stream()
+                    .anyMatch(member -> isFailedClient(member) && !restarting.test(member))) {
                 LOG.atInfo().addKeyValue("member", name).log("removing failed client agent");
                 // A member that is still in the pool is retried in the next step.
                 members.forceLeave(name, true).whenDone(_ -> {});

@@ -69,6 +69,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private final RaftPeers peers;
     private final BooleanSupplier agentlessReserved;
     private final Predicate<String> keptByCleanup;
+    private final Predicate<Member> restarting;
     private final LeaderWrites writes;
     private final LeaderObserver observer;
     private final Clock clock;
@@ -101,6 +102,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
      * @param self this server's node ID
      * @param members all agents, including those without gossip
      * @param rule decides which servers may be Raft peers
+     * @param restarting whether a member is in a planned restart, so that its failure is recorded only afterward
      * @param executor the leader's executor, which runs one task at a time
      * @param interval the time between full reconciliations
      */
@@ -113,6 +115,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             ServerRule rule,
             BooleanSupplier agentlessReserved,
             Predicate<String> keptByCleanup,
+            Predicate<Member> restarting,
             LeaderObserver observer,
             Clock clock,
             Timers timers,
@@ -124,6 +127,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         this.peers = new RaftPeers(self, consensus, lan, rule);
         this.agentlessReserved = agentlessReserved;
         this.keptByCleanup = keptByCleanup;
+        this.restarting = restarting;
         this.writes = new LeaderWrites(consensus);
         this.observer = observer;
         this.clock = clock;
@@ -338,7 +342,13 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         }
         switch (member.status()) {
             case ALIVE -> handleAlive(member, server, done);
-            case FAILED -> handleFailed(MemberEntry.of(member, server), done);
+            case FAILED -> {
+                if (restarting.test(member)) {
+                    done.accept(false);
+                } else {
+                    handleFailed(MemberEntry.of(member, server), done);
+                }
+            }
             case LEFT -> handleLeft(member.name(), member.tag("id"), peers.contains(member), "left", done);
             case LEAVING, NONE -> done.accept(true);
         }

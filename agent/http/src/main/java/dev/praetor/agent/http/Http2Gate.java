@@ -45,7 +45,11 @@ final class Http2Gate extends ChannelDuplexHandler {
     /** Events that the server sends through a connection's pipeline. */
     enum Event {
         /** The agent is stopping. */
-        SHUTDOWN
+        SHUTDOWN,
+        /** Blocking queries must respond now. */
+        DRAIN,
+        /** The connection must close unless a handler has yet to respond. */
+        CLOSE_IF_IDLE
     }
 
     /** The connection behind the gate. */
@@ -53,6 +57,10 @@ final class Http2Gate extends ChannelDuplexHandler {
         void inputProcessed(HeaderBlockScanner blocks);
 
         void shutDown();
+
+        void endWaits();
+
+        boolean isBusy();
     }
 
     Http2Gate(Channel channel, Listener listener) {
@@ -148,6 +156,13 @@ final class Http2Gate extends ChannelDuplexHandler {
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == Event.SHUTDOWN) {
             listener.shutDown();
+        } else if (event == Event.DRAIN) {
+            listener.endWaits();
+        } else if (event == Event.CLOSE_IF_IDLE) {
+            listener.shutDown();
+            if (!listener.isBusy()) {
+                context.close();
+            }
         } else if (event instanceof ChannelInputShutdownEvent || event instanceof SslCloseCompletionEvent) {
             // Without its window updates, the client could not receive responses anyway.
             context.close();

@@ -171,6 +171,16 @@ final class Http2ServerConnection extends Http2EventAdapter implements Http2Gate
         }
     }
 
+    @Override
+    public void endWaits() {
+        List.copyOf(streams.values()).forEach(stream -> stream.runner().endWait());
+    }
+
+    @Override
+    public boolean isBusy() {
+        return streams.values().stream().anyMatch(stream -> stream.runner().isBusy());
+    }
+
     private void goAway(Http2Error error, String reason) {
         handler.goAway(
                 context,

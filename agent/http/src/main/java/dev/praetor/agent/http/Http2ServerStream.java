@@ -91,6 +91,10 @@ final class Http2ServerStream implements RequestRunner.Transport {
         return charged;
     }
 
+    RequestRunner runner() {
+        return runner;
+    }
+
     boolean isCharged() {
         return charged;
     }

@@ -59,6 +59,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Reque
     private boolean yielded;
 
     private boolean reading;
+    private boolean hasResponded;
 
     HttpConnection(HttpServerContext server, LoopContext loop, Channel channel, InetSocketAddress remote) {
         this.server = server;
@@ -109,6 +110,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Reque
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event == Http2Gate.Event.DRAIN || event == Http2Gate.Event.CLOSE_IF_IDLE) {
+            drain(event == Http2Gate.Event.CLOSE_IF_IDLE);
+            return;
+        }
         // Once the output is closed, TLS reports its buffered input as the end, although the client is still sending.
         boolean inputEnded =
                 event instanceof ChannelInputShutdownEvent || (event instanceof SslCloseCompletionEvent && !finished);
@@ -122,6 +127,21 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Reque
             }
             process();
             sender.flush();
+        }
+    }
+
+    /**
+     * A new connection stays open at first, because clients repeat a request only if a reused connection closes.
+     *
+     * @param overdue whether new connections and streamed responses have had their time
+     */
+    private void drain(boolean overdue) {
+        if (runner.isBusy()) {
+            runner.endWait();
+        } else if (overdue
+                ? sender.isStreaming() || !sender.isBusy()
+                : hasResponded && isIdle() && input.unread() == null) {
+            channel.close();
         }
     }
 
@@ -376,7 +396,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Reque
         }
     }
 
-    private void send(RequestHead head, EncodedResponse response, boolean keepAlive) {
+    private void send(RequestHead head, EncodedResponse response, boolean reusable) {
+        boolean keepAlive = reusable && !server.draining().get();
+        hasResponded = true;
         enter(ConnectionDeadlines.Phase.RESPONSE);
         runner.completeAudit(response.status());
         sender.send(head, response, keepAlive);

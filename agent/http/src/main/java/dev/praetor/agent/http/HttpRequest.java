@@ -53,6 +53,12 @@ record HttpRequest(
         return new HttpRequest(head, route, query, body, bodyLength, remoteAddress, stream, reserve);
     }
 
+    /** Returns this blocking query as a read that responds at once. */
+    HttpRequest withoutWaiting() {
+        QueryString query = parameters.without("index").without("hash");
+        return new HttpRequest(head, route, query, body, bodyLength, remoteAddress, stream, reserve);
+    }
+
     /** The estimated size of the request line, headers and parameters, in bytes. */
     long headSize() {
         RequestTarget target = head.target();

@@ -45,6 +45,9 @@ public final class HttpServer implements AutoCloseable {
     private static final int BACKLOG = 4096;
     private static final long CLOSE_MILLIS = 2000;
 
+    /** How long {@link #drain} waits for requests. */
+    private static final int DRAIN_SECONDS = 5;
+
     /**
      * The maximum number of unsent bytes that the kernel buffers per client. Without a limit it accepts megabytes at
      * once and then nothing for so long that a slow client looks stalled ({@link WriteStallDetector}).
@@ -160,6 +163,11 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
+    /** Makes later calls of {@code bind} use an inherited socket if one has their address. */
+    public void inherit(InheritedSockets sockets) {
+        listeners.inherit(sockets);
+    }
+
     /**
      * Listens on a Unix socket, replacing any existing file.
      *
@@ -189,7 +197,30 @@ public final class HttpServer implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // close() waits for it
     public void stopListening() {
         listeners.close();
-        connections.forEach(each -> each.pipeline().fireUserEventTriggered(Http2Gate.Event.SHUTDOWN));
+        signal(Http2Gate.Event.SHUTDOWN);
+    }
+
+    /**
+     * Stops listening, and blocks until the requests in progress have their responses, for a few seconds at most.
+     * Blocking queries respond at once with the current result. Streamed responses may never end, so they get a second.
+     */
+    public void drain() {
+        listeners.close().awaitUninterruptibly();
+        serverContext.draining().set(true);
+        signal(Http2Gate.Event.SHUTDOWN);
+        signal(Http2Gate.Event.DRAIN);
+        // A connection that was just accepted joins the group on its own loop.
+        loops.keySet().forEach(loop -> loop.submit(() -> {}).awaitUninterruptibly(CLOSE_MILLIS));
+        for (int second = 0; second < DRAIN_SECONDS; second++) {
+            if (connections.newCloseFuture().awaitUninterruptibly(1, TimeUnit.SECONDS)) {
+                return;
+            }
+            signal(Http2Gate.Event.CLOSE_IF_IDLE);
+        }
+    }
+
+    private void signal(Http2Gate.Event event) {
+        connections.forEach(each -> each.pipeline().fireUserEventTriggered(event));
     }
 
     /** Closes the listeners, all connections and the server's own event loops. Pending requests are canceled. */

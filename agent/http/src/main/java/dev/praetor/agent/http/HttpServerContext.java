@@ -2,12 +2,14 @@ package dev.praetor.agent.http;
 
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.time.Clock;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The state shared by all connections of a server.
  *
  * @param waitingStreams counts the HTTP/2 streams of blocking queries, apart from the other {@code streams}, so that a
  *     client's watches cannot lock out its heartbeats
+ * @param draining set once the server finishes its last requests
  */
 record HttpServerContext(
         Dispatcher dispatcher,
@@ -18,7 +20,8 @@ record HttpServerContext(
         BodyMemory memory,
         Workers workers,
         RequestAuditor auditor,
-        Clock clock) {
+        Clock clock,
+        AtomicBoolean draining) {
     /**
      * The highest body size limit for endpoints without their own, in bytes. A body is copied while it grows and again
      * when it is decoded, so a few large ones would exhaust a small heap.
@@ -36,7 +39,8 @@ record HttpServerContext(
                 memory,
                 new Workers(),
                 auditor,
-                clock);
+                clock,
+                new AtomicBoolean());
     }
 
     long bodyLimit(Route route) {

@@ -4,8 +4,11 @@ import dev.praetor.base.socket.TcpOptions;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
@@ -21,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * A server's listening TCP and Unix sockets. The bootstrap passed with each socket configures its connections. Owned by
@@ -35,6 +39,7 @@ public final class ListeningSockets {
     private final EventLoopGroup group;
     private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private boolean accepting = true;
+    private InheritedSockets inherited = InheritedSockets.none();
 
     /**
      * @param group the event loops: epoll if available, otherwise NIO
@@ -55,6 +60,12 @@ public final class ListeningSockets {
      * @throws IOException with the system's message if the address cannot be bound
      */
     public InetSocketAddress bind(InetSocketAddress address, ServerBootstrap server) throws IOException {
+        ServerChannel listening = inherited.take(address);
+        if (listening != null) {
+            ChannelFactory<ServerChannel> existing = () -> listening;
+            TcpOptions.server(group, server).channelFactory(existing);
+            return (InetSocketAddress) listen(address, server, server::register).localAddress();
+        }
         TcpOptions.server(group, server).channel(epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
         return (InetSocketAddress) listen(address, server).localAddress();
     }
@@ -76,11 +87,20 @@ public final class ListeningSockets {
         owner.apply(socket);
     }
 
+    void inherit(InheritedSockets sockets) {
+        inherited = sockets;
+    }
+
     private Channel listen(SocketAddress address, ServerBootstrap server) throws IOException {
+        return listen(address, server, () -> server.bind(address));
+    }
+
+    private Channel listen(SocketAddress address, ServerBootstrap server, Supplier<ChannelFuture> start)
+            throws IOException {
         server.option(ChannelOption.AUTO_READ, accepting)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT);
         try {
-            Channel channel = server.bind(address).sync().channel();
+            Channel channel = start.get().sync().channel();
             open.add(channel);
             return channel;
         } catch (InterruptedException cause) {

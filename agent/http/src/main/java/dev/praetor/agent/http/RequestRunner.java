@@ -219,9 +219,28 @@ final class RequestRunner {
             fail(request.head(), rejection);
             return;
         }
+        run(server.draining().get() && request.isBlockingQuery() ? request.withoutWaiting() : request);
+    }
+
+    private void run(HttpRequest request) {
         Exchange started = new Exchange(this, loop, server, request);
         exchange = started;
         started.start();
+    }
+
+    /** Makes a blocking query respond with the current result, as if its wait time had ended. */
+    void endWait() {
+        Exchange waiting = exchange;
+        if (waiting != null && waiting.request().isBlockingQuery()) {
+            exchange = null;
+            waiting.cancel();
+            run(waiting.request().withoutWaiting());
+        }
+    }
+
+    /** Whether a request has begun and its handler has not responded. */
+    boolean isBusy() {
+        return exchange != null || collecting != null;
     }
 
     private @Nullable Response hold(long bytes) {

@@ -21,6 +21,7 @@ import dev.praetor.check.NetworkProbers;
 import dev.praetor.check.Probe;
 import dev.praetor.check.Prober;
 import dev.praetor.check.ScriptProber;
+import dev.praetor.check.Thresholds;
 import dev.praetor.protocol.Router;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,9 @@ public final class CheckFactory {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
     private static final Duration MINIMUM_INTERVAL = Duration.ofSeconds(1);
+
+    /** The time over which resumed checks spread their first probes. */
+    private static final Duration RESUME_SPREAD = Duration.ofSeconds(1);
 
     private final CheckSettings settings;
     private final NodeIdentity node;
@@ -100,10 +104,11 @@ public final class CheckFactory {
             case TTL ->
                 new TtlCheck(check, resumed, maximum, results, timers, clock, saved -> persist(check.origin(), saved));
             case ALIAS -> alias(check);
-            case HTTP, GRPC -> exposable(check, type -> network.create(type, maximum, checkLog));
-            case TCP, UDP, H2PING, POSTGRESQL -> periodic(check, network.create(check.type(), maximum, checkLog));
-            case SCRIPT -> periodic(check, new ScriptProber(probe, maximum, checkLog));
-            case DOCKER -> periodic(check, new DockerProber(probe, maximum, timers, environment, checkLog));
+            case HTTP, GRPC -> exposable(check, resumed, type -> network.create(type, maximum, checkLog));
+            case TCP, UDP, H2PING, POSTGRESQL ->
+                periodic(check, resumed, network.create(check.type(), maximum, checkLog));
+            case SCRIPT -> periodic(check, resumed, new ScriptProber(probe, maximum, checkLog));
+            case DOCKER -> periodic(check, resumed, new DockerProber(probe, maximum, timers, environment, checkLog));
             case OS_SERVICE, MAINTENANCE -> null;
         };
     }
@@ -121,14 +126,16 @@ public final class CheckFactory {
         return new RemoteAlias(check, router, defaultToken, node.datacenter(), results, clock, timers, random);
     }
 
-    private RunningCheck exposable(LocalCheck check, Function<CheckType, Prober> probers) {
-        return periodic(check, new ExposableProber(check, state, probers));
+    private RunningCheck exposable(
+            LocalCheck check, @Nullable CheckState resumed, Function<CheckType, Prober> probers) {
+        return periodic(check, resumed, new ExposableProber(check, state, probers));
     }
 
-    private RunningCheck periodic(LocalCheck check, Prober prober) {
+    private RunningCheck periodic(LocalCheck check, @Nullable CheckState resumed, Prober prober) {
         Duration interval = max(check.type().probe().interval(), MINIMUM_INTERVAL);
-        Duration first = Duration.ofNanos(random.nextLong(interval.toNanos()));
-        return new PeriodicCheck(check, interval, first, prober, results, timers, executor);
+        Duration first = Duration.ofNanos(random.nextLong((resumed == null ? interval : RESUME_SPREAD).toNanos()));
+        Thresholds thresholds = Thresholds.resuming(check.type().probe(), resumed == null ? "" : resumed.status());
+        return new PeriodicCheck(check, interval, first, prober, thresholds, results, timers, executor);
     }
 
     private void persist(Origin origin, CheckState saved) {

@@ -45,6 +45,7 @@ final class PeriodicCheck implements RunningCheck {
             Duration interval,
             Duration firstDelay,
             Prober prober,
+            Thresholds thresholds,
             CheckResultWriter results,
             Timers timers,
             Executor executor) {
@@ -52,7 +53,7 @@ final class PeriodicCheck implements RunningCheck {
         this.interval = interval;
         this.firstDelay = firstDelay;
         this.prober = prober;
-        this.thresholds = new Thresholds(check.type().probe());
+        this.thresholds = thresholds;
         this.results = results;
         this.timers = timers;
         this.executor = executor;

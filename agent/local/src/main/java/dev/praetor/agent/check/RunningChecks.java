@@ -5,9 +5,11 @@ import dev.praetor.agent.local.CheckRunners;
 import dev.praetor.agent.local.CheckState;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.Origin;
+import dev.praetor.agent.local.SavedResult;
 import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckSettings;
 import dev.praetor.check.CheckType;
+import dev.praetor.model.catalog.HealthCheck;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -64,13 +66,28 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
 
     @Override
     public void start(LocalCheck check) {
-        String reason = rejection(check.type(), check.origin());
-        replace(check.id(), reason == null ? factory.create(check, null) : factory.rejected(check, reason));
+        run(check, null);
     }
 
     @Override
     public void resume(LocalCheck check, CheckState state) {
-        replace(check.id(), factory.create(check, state));
+        run(check, state);
+    }
+
+    private void run(LocalCheck check, @Nullable CheckState resumed) {
+        String reason = rejection(check.type(), check.origin());
+        replace(check.id(), reason == null ? factory.create(check, resumed) : factory.rejected(check, reason));
+    }
+
+    /** Returns a check's current result, for the agent's next start. */
+    public SavedResult resultOf(HealthCheck check) {
+        RunningCheck runner;
+        synchronized (this) {
+            runner = running.get(check.checkId());
+        }
+        long expires = runner instanceof TtlCheck ttl ? ttl.expires() : 0;
+        return new SavedResult(
+                check.checkId(), check.serviceId(), check.type(), check.status(), check.output(), expires);
     }
 
     private void replace(String id, @Nullable RunningCheck next) {

@@ -7,6 +7,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.check.CheckResult;
 import dev.praetor.check.Output;
+import dev.praetor.model.catalog.HealthCheck;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,13 @@ final class TtlCheck implements RunningCheck {
     private final Clock clock;
     private final Consumer<CheckState> persistence;
     private final Duration firstDeadline;
+
+    /** Whether the TTL had passed before the agent restarted, so that the check's output already says so. */
+    private final boolean startsExpired;
+
+    /** The deadline in seconds since the epoch, or 0 if there is none. */
+    @GuardedBy("this")
+    private long expiresAt;
 
     @GuardedBy("this")
     private String lastStatus;
@@ -63,6 +71,8 @@ final class TtlCheck implements RunningCheck {
         this.persistence = persistence;
         this.lastStatus = resumed == null ? check.check().status() : resumed.status();
         this.lastOutput = resumed == null ? "" : resumed.output();
+        this.startsExpired =
+                resumed != null && resumed.expires() == 0 && resumed.status().equals(HealthCheck.CRITICAL);
         this.firstDeadline = resumed == null ? ttl : remaining(resumed, ttl, clock.wallMillis());
     }
 
@@ -77,7 +87,14 @@ final class TtlCheck implements RunningCheck {
 
     @Override
     public synchronized void start() {
-        arm(firstDeadline);
+        if (!startsExpired) {
+            arm(firstDeadline);
+        }
+    }
+
+    /** Returns the deadline in seconds since the epoch, or 0 if it has passed. */
+    synchronized long expires() {
+        return expired ? 0 : expiresAt;
     }
 
     void update(String status, String output) {
@@ -115,6 +132,7 @@ final class TtlCheck implements RunningCheck {
         if (deadline != null) {
             deadline.cancel();
         }
+        expiresAt = (clock.wallMillis() + delay.toMillis()) / 1000;
         deadline = timers.schedule(delay, this::expire);
     }
 

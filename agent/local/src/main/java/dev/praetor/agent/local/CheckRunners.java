@@ -18,9 +18,9 @@ public interface CheckRunners {
     void start(LocalCheck check);
 
     /**
-     * Starts a TTL check whose last update is still valid.
+     * Like {@link #start}, for a check that has a result from before the agent started. A probe runs at once.
      *
-     * @param state the last update
+     * @param state the result, and the deadline of a TTL check
      */
     void resume(LocalCheck check, CheckState state);
 

@@ -354,16 +354,19 @@ public final class Registrar {
         }
     }
 
-    /** Restores persisted definitions. Configured definitions take precedence. Call once, before serving clients. */
-    public synchronized void restore(StoredDefinitions stored, long wallSeconds) {
-        Restoration restoration = new Restoration(stored, sidecars, wallSeconds);
+    /**
+     * Restores persisted definitions, and the results that the agent saved when it stopped. Configured definitions take
+     * precedence. Call once, before serving clients.
+     */
+    public synchronized void restore(StoredDefinitions stored, List<SavedResult> results, long wallSeconds) {
+        Restoration restoration = new Restoration(stored, results, sidecars, wallSeconds);
         state.update(restoration::applyTo);
         stored.registeredMillis().forEach(times::restored);
         for (LocalCheck check : restoration.restoredChecks()) {
             if (check.check().type().equals(CheckKind.MAINTENANCE.apiName())) {
                 continue;
             }
-            CheckState resumed = restoration.stateOf(check.id());
+            CheckState resumed = restoration.stateOf(check);
             if (resumed == null) {
                 runners.start(check);
             } else {

@@ -1,6 +1,7 @@
 package dev.praetor.agent.local;
 
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.heartbeat.RestartNotice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,18 +10,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores persisted definitions at startup (semantics.md 5.4 and 5.12). A configured definition replaces a persisted
- * one with the same ID, and checks of missing services are dropped. Checks start critical, except TTL checks whose last
- * update is still valid. Not thread-safe.
+ * one with the same ID, and checks of missing services are dropped. Checks start critical, except those with a saved result
+ * and TTL checks whose last update is still valid. Not thread-safe.
  */
 final class Restoration {
 
     private final StoredDefinitions stored;
     private final SidecarSettings sidecars;
+    private final long wallSeconds;
+    private final Map<String, SavedResult> saved = new HashMap<>();
     private final Map<String, CheckState> valid = new HashMap<>();
     private final List<LocalCheck> restored = new ArrayList<>();
     private final List<StoreChange> outdated = new ArrayList<>();
 
-    Restoration(StoredDefinitions stored, SidecarSettings sidecars, long wallSeconds) {
+    Restoration(StoredDefinitions stored, List<SavedResult> results, SidecarSettings sidecars, long wallSeconds) {
+        this.wallSeconds = wallSeconds;
+        results.forEach(result -> saved.put(result.checkId(), result));
         this.sidecars = sidecars;
         this.stored = stored;
         for (CheckState state : stored.states()) {
@@ -34,6 +39,13 @@ final class Restoration {
         restored.clear();
         outdated.clear();
         LocalSnapshot next = configured;
+        for (LocalCheck check : configured.checks().values()) {
+            if (savedState(check) != null) {
+                LocalCheck resumed = withInitialStatus(check);
+                restored.add(resumed);
+                next = next.with(resumed);
+            }
+        }
         for (LocalService service : stored.services()) {
             if (configured.service(service.id()) == null) {
                 next = next.with(sidecars.initial(service));
@@ -56,7 +68,7 @@ final class Restoration {
     }
 
     private LocalCheck withInitialStatus(LocalCheck check) {
-        CheckState state = valid.get(check.id());
+        CheckState state = stateOf(check);
         if (state == null) {
             return check.with(HealthCheck.CRITICAL, "", null);
         }
@@ -67,10 +79,25 @@ final class Restoration {
         return restored;
     }
 
-    /** The last update of a TTL check, if it is still valid. */
+    /** Returns the result that a check resumes from, or null if it has none. */
     @Nullable
-    CheckState stateOf(String checkId) {
-        return valid.get(checkId);
+    CheckState stateOf(LocalCheck check) {
+        CheckState state = savedState(check);
+        return state == null ? valid.get(check.id()) : state;
+    }
+
+    /**
+     * An application cannot update its TTL check while the agent is down, so the check gets time for another update.
+     * Its runner limits that to one TTL.
+     */
+    private @Nullable CheckState savedState(LocalCheck check) {
+        SavedResult result = saved.get(check.id());
+        if (result == null || !result.belongsTo(check)) {
+            return null;
+        }
+        long expires =
+                result.expires() == 0 ? 0 : Math.max(result.expires(), wallSeconds + RestartNotice.WINDOW.toSeconds());
+        return new CheckState(check.id(), result.output(), result.status(), expires);
     }
 
     /** Returns the persisted entries to delete. */

@@ -8,6 +8,7 @@ import dev.praetor.agent.local.LocalState;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.check.CheckResult;
+import dev.praetor.check.Thresholds;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ class PeriodicCheckTest {
             Duration.ofSeconds(10),
             Duration.ofSeconds(3),
             this::check,
+            new Thresholds(check.type().probe()),
             new CheckResultWriter(state, clock, false),
             timers,
             Runnable::run);

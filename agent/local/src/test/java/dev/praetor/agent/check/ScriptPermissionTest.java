@@ -75,7 +75,7 @@ class ScriptPermissionTest {
                         () -> Reply.of(null),
                         SidecarSettings.DEFAULTS,
                         new ManualClock())
-                .restore(new StoredDefinitions(List.of(), List.of(script), List.of(), List.of()), 0);
+                .restore(new StoredDefinitions(List.of(), List.of(script), List.of(), List.of()), List.of(), 0);
         return checks;
     }
 

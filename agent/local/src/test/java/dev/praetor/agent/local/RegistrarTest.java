@@ -208,6 +208,7 @@ class RegistrarTest {
         long anHourAgo = clock.wallMillis() - Duration.ofHours(1).toMillis();
         registrar.restore(
                 new StoredDefinitions(List.of(persisted), List.of(), List.of(), List.of(), Map.of("kept", anHourAgo)),
+                List.of(),
                 0);
         assertSucceeds(registrar.deregisterService(
                 "kept", clock.nanoTime() - Duration.ofHours(2).toNanos()));
@@ -237,6 +238,7 @@ class RegistrarTest {
                                 new CheckState("valid", "fine", "warning", 1_001),
                                 new CheckState("expired", "gone", "passing", 1_000)),
                         List.of()),
+                List.of(),
                 1_000);
         assertThat(state.snapshot().services()).containsOnlyKeys("both", "kept");
         assertThat(state.snapshot().services().get("both").service().port()).isEqualTo(2);

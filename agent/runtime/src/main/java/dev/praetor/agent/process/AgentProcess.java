@@ -265,10 +265,10 @@ public final class AgentProcess {
                 return mode;
             }
             manager.stopping();
-            boolean done = !mode.graceful() || leave(agent);
+            ShutdownMode exit = depart(agent, mode);
             ParallelTasks.run(agent::close, () -> updateLastSeen(config, false));
             pidFile.remove();
-            return done ? mode : ShutdownMode.now(1);
+            return exit;
         } catch (StartException e) {
             return failedStart(e.text());
         } finally {
@@ -320,6 +320,28 @@ public final class AgentProcess {
         } catch (StartException | IOException e) {
             log.atError().addKeyValue("error", e.getMessage()).log("failed to update server metadata");
         }
+    }
+
+    /** Runs the step before the stop, and returns how the process exits. */
+    private static ShutdownMode depart(Agent agent, ShutdownMode mode) {
+        return switch (mode.departure()) {
+            case NONE -> mode.code() == 0 && agent.isRestarting() ? ShutdownMode.plannedRestart() : mode;
+            case LEAVE -> leave(agent) ? mode : ShutdownMode.now(1);
+            case STAY -> {
+                if (!agent.startupConfig().node().server()) {
+                    agent.keepCheckResults();
+                }
+                yield mode;
+            }
+            case PLANNED_RESTART -> {
+                try {
+                    var _ = agent.announceRestart().awaitOutcome();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+                yield mode;
+            }
+        };
     }
 
     /** Leaves gracefully and returns whether that finished in time. */

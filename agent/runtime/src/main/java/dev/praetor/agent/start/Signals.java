@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles SIGINT, SIGTERM, SIGHUP and SIGUSR1 on JVM threads (spec/cli.md section 1.7). */
+/** Handles SIGINT, SIGTERM, SIGALRM, SIGHUP and SIGUSR1 on JVM threads (spec/cli.md section 1.7). */
 public final class Signals {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
@@ -31,8 +31,10 @@ public final class Signals {
         boolean leaveOnInterrupt = !settings.get(NodeKeys.SKIP_LEAVE_ON_INTERRUPT);
         boolean leaveOnTerminate = settings.get(NodeKeys.LEAVE_ON_TERMINATE);
         Signals signals = new Signals(shutdownRequest, reload);
-        ProcessSignal.handle("INT", () -> signals.onShutdownSignal("interrupt", leaveOnInterrupt));
-        ProcessSignal.handle("TERM", () -> signals.onShutdownSignal("terminated", leaveOnTerminate));
+        ProcessSignal.handle("INT", () -> signals.onShutdownSignal("interrupt", stop(leaveOnInterrupt)));
+        ProcessSignal.handle("TERM", () -> signals.onShutdownSignal("terminated", stop(leaveOnTerminate)));
+        // The JVM uses SIGUSR2 itself. And this signal ends a release that does not handle it, as an upgrade needs.
+        ProcessSignal.handle("ALRM", () -> signals.onShutdownSignal("alarm clock", ShutdownMode.plannedRestart()));
         if (InheritedSignals.isIgnored(InheritedSignals.HANGUP)) {
             InheritedSignals.allowHandler(InheritedSignals.HANGUP);
         }
@@ -41,17 +43,21 @@ public final class Signals {
         return signals;
     }
 
-    private void onShutdownSignal(String name, boolean graceful) {
+    private static ShutdownMode stop(boolean leave) {
+        return leave ? ShutdownMode.leave() : ShutdownMode.stay();
+    }
+
+    private void onShutdownSignal(String name, ShutdownMode mode) {
         if (shutdownRequest.isDone()) {
             log.atInfo().addKeyValue("signal", name).log("Caught second signal, Exiting");
             Runtime.getRuntime().halt(1);
             return;
         }
         log.atInfo().addKeyValue("signal", name).log("Caught");
-        if (!graceful) {
+        if (mode.departure() == ShutdownMode.Departure.STAY) {
             log.info("Graceful shutdown disabled. Exiting");
         }
-        shutdownRequest.complete(graceful ? ShutdownMode.leave() : ShutdownMode.now(1));
+        shutdownRequest.complete(mode);
     }
 
     private void onHangup() {
