@@ -77,15 +77,11 @@ holder() { api "kv/$1" | grep -o '"Session": *"[^"]*"'; }
 task() { curl -sf "$NOMAD/allocations" | grep -oE '"(Restarts|StartedAt|ClientStatus)":[^,]*'; }
 vault_lock=$(holder vault/core/lock) patroni_lock=$(holder service/batman/leader) first_task=$(task)
 
-check_patroni_and_nomad() {
+check() {
     await curl -sf http://127.0.0.1:8008/primary
     [[ $(holder service/batman/leader) == "$patroni_lock" ]] || fail 'Patroni has lost its lock'
     ! grep -i 'demot' first.log || fail 'Patroni has demoted its primary'
     [[ $(task) == "$first_task" ]] || fail "Nomad has restarted the task: $(curl -s "$NOMAD/allocations")"
-}
-
-check() {
-    check_patroni_and_nomad
     [[ $(holder vault/core/lock) == "$vault_lock" ]] || fail 'Vault has lost its lock'
     ! grep 'leadership lost' vault-8200.log || fail 'Vault has stepped down'
     call 8200 secret/db -d '{"password": "hush"}' || fail 'Vault cannot write'
@@ -145,13 +141,9 @@ restart client true
 settle
 check
 
-step 'That agent restarts again, and refuses connections. Vault steps down, because it does not retry those.'
+step 'That agent restarts again, and refuses connections meanwhile.'
 kill "$sockets"
 restart client start client
 settle
-check_patroni_and_nomad
-has_active_vault() { call 8200 sys/health || call 8210 sys/health; }
-await has_active_vault
-step 'Vault is active.'
-grep -hE 'leadership lost|acquired lock' vault-*.log
+check
 echo PASSED

@@ -10,16 +10,16 @@ import dev.praetor.model.wire.Codecs;
 /** The RPC methods of a planned restart. Each returns false if the notice does not name a live client agent. */
 public final class RestartMethods {
 
-    /** Opens the agent's restart window on the leader, which passes the notice to the other servers. */
-    public static final Method<RestartNotice, Boolean> PLAN = declare(
-            "Praetor.PlanRestart",
-            Feature.RESTARTS,
-            Routing.<RestartNotice>write().harmlessToRepeat());
+    /**
+     * Opens the agent's restart window on the leader, which passes the notice to the other servers. The endpoint checks
+     * {@link Feature#RESTARTS} itself, because the gate would reject the call while a server is down.
+     */
+    public static final Method<RestartNotice, Boolean> PLAN =
+            declare("Praetor.PlanRestart", Routing.<RestartNotice>write().harmlessToRepeat());
 
-    /** Opens the window on the receiving server. The leader sends this only after {@link #PLAN} has passed the gate. */
+    /** Opens the window on the receiving server. */
     public static final Method<RestartNotice, Boolean> EXPECT = declare(
             "Praetor.ExpectRestart",
-            Feature.BASELINE,
             new Routing<>(
                     Routing.Kind.THIS_SERVER,
                     RestartNotice::datacenter,
@@ -31,11 +31,10 @@ public final class RestartMethods {
 
     private RestartMethods() {}
 
-    private static Method<RestartNotice, Boolean> declare(
-            String name, Feature feature, Routing<RestartNotice> routing) {
+    private static Method<RestartNotice, Boolean> declare(String name, Routing<RestartNotice> routing) {
         return new Method<>(
                 name,
-                feature,
+                Feature.BASELINE,
                 PermissionRules.of(PermissionRule.require(Resource.NODE, Access.WRITE, RestartNotice::node)),
                 RateClass.EXEMPT,
                 routing,

@@ -155,7 +155,7 @@ public final class Agent implements AutoCloseable {
         return restart.announce();
     }
 
-    /** Returns whether a restart has been announced, also through the API. Call before {@link #close}. */
+    /** Returns whether a restart has been announced, also through the API. */
     public boolean isRestarting() {
         return restart.isPlanned();
     }

@@ -3,6 +3,7 @@ package dev.praetor.agent;
 import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.cluster.GossipPools;
+import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.event.UserEvents;
@@ -34,6 +35,8 @@ final class ClusterModule {
         agent.lifecycle.onStart(Start.JOIN, () -> agent.gossip.created().join(agent.host.ready()));
         agent.lifecycle.onReload(changed -> reload(agent.consensus(), changed));
         ClusterSettingsModule.install(agent);
+        // Otherwise the heartbeat in flight fails with the core's connections, and is logged as an outage.
+        agent.lifecycle.onStop(Stop.JOBS, () -> agent.gossip.ifCreated(ClusterModule::stopHeartbeats));
         agent.lifecycle.onStop(Stop.SERVICES, () -> {
             // If another feature failed to start, the core may still be opening its ports and files.
             startup.exceptionally(_ -> null).join();
@@ -41,6 +44,13 @@ final class ClusterModule {
         });
         agent.lifecycle.onStop(Stop.TRANSPORTS, () -> agent.gossip.ifCreated(GossipPools::close));
         return events;
+    }
+
+    private static void stopHeartbeats(GossipPools gossip) {
+        HeartbeatPool heartbeats = gossip.heartbeats();
+        if (heartbeats != null) {
+            heartbeats.close();
+        }
     }
 
     private static void startCore(AgentContext agent, UserEvents events) {

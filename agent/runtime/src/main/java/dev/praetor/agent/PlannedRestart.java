@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ final class PlannedRestart {
     private final AgentContext agent;
     private final LocalComponents local;
 
+    private final AtomicBoolean stopped = new AtomicBoolean();
     private volatile boolean planned;
     private volatile boolean keepsResults;
 
@@ -60,14 +62,14 @@ final class PlannedRestart {
 
     void install(HttpListeners listeners) {
         agent.lifecycle.onStop(Stop.DRAIN, () -> {
+            if (stopped.getAndSet(true)) {
+                return;
+            }
             if (planned) {
                 listeners.drain();
             }
             ResultFile file = resultFile(agent);
             if ((planned || keepsResults) && file != null) {
-                // A second stop must not replace the results.
-                planned = false;
-                keepsResults = false;
                 file.save(local.finalResults(), agent.clock.wallMillis() / 1000);
             }
         });

@@ -1,8 +1,12 @@
 package dev.praetor.server.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.build.Seed;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.Features;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.ForceLeaveRequest;
 import dev.praetor.model.heartbeat.RestartNotice;
@@ -12,11 +16,13 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RestartMethods;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.settings.CleanupSettings;
+import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.feature.UsedFeatures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,15 +44,18 @@ class RestartWindowTest {
 
     /** Calls a follower, which takes a second. */
     private <Q> boolean call(Method<Q, Boolean> method, Q request) {
-        List<Boolean> results = new ArrayList<>();
+        List<Outcome<Boolean>> results = new ArrayList<>();
         fleet.servers[(fleet.leader() + 1) % 3]
                 .node
                 .router()
                 .call(method, request, Caller.SELF)
-                .map(response -> results.add(response.value()))
-                .whenDone(_ -> {});
+                .map(response -> response.value())
+                .whenDone(results::add);
         fleet.advance(1);
-        return results.getFirst();
+        return switch (results.getFirst()) {
+            case Outcome.Success<Boolean>(Boolean value) -> value;
+            case Outcome.Failure<Boolean>(Throwable cause) -> throw new IllegalStateException(cause);
+        };
     }
 
     private boolean plan(String name, String id) {
@@ -107,6 +116,32 @@ class RestartWindowTest {
         fleet.advance(21);
 
         assertThat(fleet.health("web")).isEqualTo("critical");
+    }
+
+    @Test
+    void serverWithoutTheFeatureFailsTheNotice() {
+        int old = (fleet.leader() + 2) % 3;
+        fleet.kill(old);
+        fleet.cluster.release = new ServerRelease(
+                Features.SUPPORTED.stream()
+                        .filter(feature -> !feature.equals(Feature.RESTARTS))
+                        .collect(Collectors.toSet()),
+                List.of());
+        fleet.start(old);
+        fleet.advance(5);
+
+        assertThatThrownBy(() -> plan("web", WEB.id())).hasMessageContaining("restarts");
+    }
+
+    @Test
+    void serverThatIsDownDoesNotPreventTheWindow() {
+        fleet.kill((fleet.leader() + 2) % 3);
+        fleet.advance(5);
+        stopForRestart();
+
+        fleet.advance(28);
+
+        assertThat(fleet.everCritical).isEmpty();
     }
 
     @Test

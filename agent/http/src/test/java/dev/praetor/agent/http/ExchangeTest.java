@@ -290,6 +290,30 @@ class ExchangeTest {
     }
 
     @Test
+    void drainFinishesRequestsAndClosesIdleConnectionsAndStreams() throws IOException, InterruptedException {
+        try (RawClient writing = server.connect();
+                RawClient idle = server.connect();
+                RawClient streaming = server.connect()) {
+            idle.send(get("/v1/exact"));
+            idle.readResponse();
+            streaming.send(get("/v1/stream"));
+            writing.send(put("/v1/wait", "value"));
+            awaitParked(1);
+
+            Thread drain = Thread.ofPlatform().start(server::drain);
+
+            assertThat(idle.readAll()).isEmpty();
+            nextParked().succeed(Responses.TRUE);
+            assertThat(writing.readAll())
+                    .startsWith("HTTP/1.1 200")
+                    .contains("Connection: close")
+                    .endsWith("true");
+            await().until(() -> server.streamsStopped.get() == 1);
+            drain.join();
+        }
+    }
+
+    @Test
     void servesOpenConnectionsAfterItStopsListening() {
         try (RawClient client = new RawClient(server.address)) {
             client.send(get("/v1/wait"));

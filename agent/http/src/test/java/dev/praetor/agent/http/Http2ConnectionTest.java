@@ -631,6 +631,25 @@ final class Http2ConnectionTest implements RequestAuditor {
     }
 
     @Test
+    void drainRepeatsBlockingQueriesAsPlainReadsAndThenCloses() {
+        Http2Fixture client = connect(WINDOW);
+        Stream blocking = client.get("/v1/wait?index=7");
+        client.server.pipeline().fireUserEventTriggered(Http2Gate.Event.DRAIN);
+        client.server.pipeline().fireUserEventTriggered(Http2Gate.Event.DRAIN);
+        client.server.pipeline().fireUserEventTriggered(Http2Gate.Event.CLOSE_IF_IDLE);
+        assertThat(canceled).isEqualTo(1);
+        assertThat(parked).hasSize(2);
+
+        parked.getLast().succeed(Responses.TRUE);
+        client.exchange();
+        assertThat(blocking.body).hasToString("true");
+
+        client.server.pipeline().fireUserEventTriggered(Http2Gate.Event.CLOSE_IF_IDLE);
+        client.advance(1);
+        assertThat(client.server.isOpen()).isFalse();
+    }
+
+    @Test
     void finishesRunningRequestsAfterAnnouncingAShutdown() {
         Http2Fixture client = connect(WINDOW);
         Stream running = client.get("/v1/wait");

@@ -179,6 +179,10 @@ final class TestServer implements AutoCloseable {
                 method + " " + target + " HTTP/1.1\r\nHost: x\r\n" + extraHeaders + "Connection: close\r\n\r\n");
     }
 
+    void drain() {
+        server.drain();
+    }
+
     void stopListening() {
         server.stopListening();
     }
