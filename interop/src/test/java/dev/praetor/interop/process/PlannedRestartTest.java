@@ -137,6 +137,8 @@ final class PlannedRestartTest {
                     .until(() -> cluster.agent(node).get(authorized("agent/health/service/name/web")), _ -> true);
             assertThat(first.statusCode()).as(first.body()).isEqualTo(200);
         }
+        // The log's times show whether an overloaded machine needed more than the window to start the agents.
+        assertThat(cluster.agent(EnrolledCluster.FIRST).log()).doesNotContain("marking health critical");
     }
 
     @Test
