@@ -34,6 +34,11 @@ public abstract class ForwardingConsensus implements Consensus {
     }
 
     @Override
+    public boolean isFounder() {
+        return raft.isFounder();
+    }
+
+    @Override
     public Reply<Void> readIndex() {
         return raft.readIndex();
     }

@@ -21,6 +21,9 @@ public sealed interface Submission {
      */
     record NotAccepted(ErrorCode code, String reason) implements Submission {
 
+        /** Can arrive while {@link Consensus#leadership} still reports this member as the leader, which follows later. */
+        public static final NotAccepted NOT_LEADER = new NotAccepted("node is not the leader");
+
         public NotAccepted(String reason) {
             this(ErrorCode.OTHER, reason);
         }

@@ -28,7 +28,8 @@ record FeatureModule(boolean migrating) implements ServerModule {
         });
         if (context.settings().dataDirectory() != null && !migrating) {
             registry.leaderTask(
-                    "new_cluster", executor -> new NewCluster(gate, new TaskSchedule(context.timers(), executor)));
+                    "new_cluster",
+                    executor -> new NewCluster(gate, new TaskSchedule(context.timers(), executor), context.clock()));
         }
     }
 }

@@ -293,6 +293,11 @@ public final class JRaftConsensus implements Consensus {
                 && applyBootstrap(voters.stream().map(Member::id).toList());
     }
 
+    @Override
+    public boolean isFounder() {
+        return !bootstrapVoters.isEmpty();
+    }
+
     /** Returns whether this member has neither a log nor a configuration. */
     private boolean isNew() {
         return repair.isIntact() && logPositions().last() == 0 && members().isEmpty();
@@ -351,7 +356,7 @@ public final class JRaftConsensus implements Consensus {
             return generation.writes().defer(() -> apply(command, expectedTerm));
         }
         if (isDeposed() || (generation.isLeadingRecovery() && !recovery.skipLostIndexes())) {
-            return Reply.of(new Submission.NotAccepted(Statuses.NOT_LEADER));
+            return Reply.of(Submission.NotAccepted.NOT_LEADER);
         }
         if (disk.rejectsWrites()) {
             return Reply.of(new Submission.NotAccepted("the leader's disk has stalled; run \"praetor doctor\""));
