@@ -38,6 +38,22 @@ abstract class DurableContract extends ConsensusContract {
     }
 
     @Test
+    void leaderThatHasBegunATransferRejectsCommandsAsAFollowerDoes() {
+        TestNode leader = awaitLeader(startAll(open("a", "b", "c")));
+        awaitApplied(leader.consensus().apply(set("a", "1"), Consensus.ANY_TERM));
+        assertThat(leader.consensus().isFounder()).isTrue();
+
+        Reply<Void> transfer = leader.consensus().transferLeadership("");
+        Submission submission = await(leader.consensus().apply(set("a", "2"), Consensus.ANY_TERM));
+        await(transfer);
+
+        // The transfer itself waits while the leader commits its configuration.
+        if (!(submission instanceof Submission.Applied)) {
+            assertThat(submission).isEqualTo(Submission.NotAccepted.NOT_LEADER);
+        }
+    }
+
+    @Test
     void bootstrapsWithTheSameVotersInAnyOrder() {
         TestCluster cluster = open();
         List<TestNode> nodes = Stream.of("a", "b", "c").map(cluster::start).toList();

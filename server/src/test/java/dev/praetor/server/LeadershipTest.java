@@ -104,6 +104,21 @@ class LeadershipTest {
     }
 
     @Test
+    void writeWaitsWhileTheLeaderBeginsATransfer() {
+        cluster.start(1);
+        cluster.timers.advance(TestCluster.ELECTION);
+        cluster.transferring = true;
+
+        TestServer.Call<Boolean> write = first.startKey("set", "k", "v", "");
+        assertThat(write.isDone()).isFalse();
+        cluster.transferring = false;
+        cluster.timers.advance(Duration.ofSeconds(1));
+
+        assertThat(write.failed()).isFalse();
+        assertThat(first.get("k").entries()).hasSize(1);
+    }
+
+    @Test
     void leaderWakesForwardedBlockingQuery() { // row 1.2
         TestServer second = cluster.start(1);
         cluster.timers.advance(TestCluster.ELECTION);

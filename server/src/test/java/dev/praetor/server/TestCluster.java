@@ -1,11 +1,13 @@
 package dev.praetor.server;
 
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.ForwardingConsensus;
 import dev.praetor.consensus.Member;
+import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.protocol.auth.AclSettings;
@@ -48,6 +50,9 @@ public final class TestCluster implements AutoCloseable {
 
     /** Whether every server's port reports a backlog of TLS handshakes. */
     public boolean handshakeBacklog;
+
+    /** Whether Raft already rejects commands, although it has not yet announced the end of the leadership. */
+    boolean transferring;
 
     /** The reason of each member that has requested a repair, by ID. An in-memory member keeps running. */
     public final Map<String, String> repairs = new HashMap<>();
@@ -127,6 +132,11 @@ public final class TestCluster implements AutoCloseable {
             @Override
             public void repair(String reason) {
                 repairs.put(id, reason);
+            }
+
+            @Override
+            public Reply<Submission> apply(Command command, long expectedTerm) {
+                return transferring ? Reply.of(Submission.NotAccepted.NOT_LEADER) : super.apply(command, expectedTerm);
             }
         };
     }

@@ -11,10 +11,12 @@ import dev.praetor.consensus.Submission;
 /** Translates JRaft statuses. */
 final class Statuses {
 
-    static final String NOT_LEADER = "node is not the leader";
+    static final String NOT_LEADER = Submission.NotAccepted.NOT_LEADER.reason();
 
     /** JRaft's message for a command that it did not append. */
     static final String ENGINE_NOT_LEADER = "Is not leader.";
+
+    private static final String ENGINE_TRANSFERRING = "Is transferring leadership.";
 
     private Statuses() {}
 
@@ -45,11 +47,13 @@ final class Statuses {
     static Submission submission(Status status) {
         String message = String.valueOf(status.getErrorMsg());
         if (status.getRaftError() == RaftError.EBUSY) {
-            return new Submission.NotAccepted("Raft is overloaded or changing leaders: " + message);
+            return message.equals(ENGINE_TRANSFERRING)
+                    ? Submission.NotAccepted.NOT_LEADER
+                    : new Submission.NotAccepted("Raft is overloaded: " + message);
         }
         if (status.getRaftError() == RaftError.EPERM) {
             if (message.equals(ENGINE_NOT_LEADER)) {
-                return new Submission.NotAccepted(NOT_LEADER);
+                return Submission.NotAccepted.NOT_LEADER;
             }
             if (message.startsWith("expected_term=")) {
                 return new Submission.NotAccepted("the leader's term changed");

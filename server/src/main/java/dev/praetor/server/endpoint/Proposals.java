@@ -147,7 +147,7 @@ public final class Proposals {
      * overloaded, and a retry would add to the load.
      */
     private RuntimeException toException(Submission.NotAccepted notAccepted, String errorPrefix) {
-        if (consensus.leadership().leading()) {
+        if (consensus.leadership().leading() && !notAccepted.equals(Submission.NotAccepted.NOT_LEADER)) {
             return RpcException.prefixed(errorPrefix, notAccepted.code(), notAccepted.reason());
         }
         return new NotLeaderException(notAccepted.reason());
