@@ -189,7 +189,7 @@ public final class ServerClient {
                     ticketed && outcome instanceof Outcome.Failure<byte[]>(CallFailedException failed) && failed.sent()
                             ? new Outcome.Failure<>(unknown(failed.getMessage()))
                             : toOutcome(method, outcome);
-            if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause)) {
+            if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause) && !isBlameless(outcome, ticketed)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }
             if (outcome instanceof Outcome.Failure<byte[]>(Throwable cause)
@@ -199,6 +199,18 @@ public final class ServerClient {
             response.complete(result);
         });
         return response;
+    }
+
+    /**
+     * Returns whether an error is no reason to try the next server, which may be the one that has just failed. Every server
+     * rejects a feature that the cluster lacks, and a follower is not at fault if its leader loses a write.
+     */
+    private static boolean isBlameless(Outcome<byte[]> outcome, boolean ticketed) {
+        return outcome instanceof Outcome.Failure<byte[]>(RemoteException error)
+                && (error.code() == ErrorCode.FEATURE_UNAVAILABLE
+                        || (ticketed
+                                && error.code() == ErrorCode.OUTCOME_UNKNOWN
+                                && String.valueOf(error.getMessage()).startsWith(CALL_ERROR_PREFIX)));
     }
 
     private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome) {

@@ -5,6 +5,7 @@ import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.ServerClient;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The servers that a client agent knows, one of which gets its new calls. Thread-safe. */
 public interface ServerChoice extends ServerClient.Destination, ServerRebalancer.Servers {
@@ -18,6 +19,17 @@ public interface ServerChoice extends ServerClient.Destination, ServerRebalancer
 
     /** Returns the approximate number of agents in the datacenter. */
     int members();
+
+    /** Logs the failure. */
+    @Override
+    default void failed(ServerAddress server, String method, String reason) {
+        LoggerFactory.getLogger("agent.client")
+                .atError()
+                .addKeyValue("method", method)
+                .addKeyValue("server", server.hostAndPort())
+                .addKeyValue("error", reason)
+                .log("RPC failed to server");
+    }
 
     /** Keeps new calls away from a server that has gone bad, until it is preferred again. */
     default void avoid(ServerAddress server) {}

@@ -152,11 +152,7 @@ public final class ServerSelector implements ServerChoice {
 
     @Override
     public void failed(ServerAddress server, String method, String reason) {
-        LOG.atError()
-                .addKeyValue("method", method)
-                .addKeyValue("server", server.hostAndPort())
-                .addKeyValue("error", reason)
-                .log("RPC failed to server");
+        ServerChoice.super.failed(server, method, reason);
         String remedy = plaintextHint.remedy(server, reason);
         if (!remedy.isEmpty()) {
             LOG.atError().addKeyValue("server", server.hostAndPort()).log(remedy);

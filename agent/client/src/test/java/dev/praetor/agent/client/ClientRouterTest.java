@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.model.error.ErrorMessages;
+import dev.praetor.model.feature.FeatureErrors;
 import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.IndexedDirEntries;
 import dev.praetor.model.kv.KVSRequest;
@@ -13,7 +15,9 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.model.request.Ticket;
 import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.ClusterCaMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.settings.QueryTimes;
@@ -158,6 +162,49 @@ class ClientRouterTest {
         assertThat(read.error()).isEqualTo("rpc error making call: No path to datacenter");
         assertThat(selector.server()).isNotEqualTo(requested);
         assertThat(failures).as("a rejection is not a failure of the servers").hasValue(0);
+    }
+
+    private ClientRouter rejectingWith(String error) {
+        CallClient calls = new CallClient() {
+            @Override
+            public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
+                return Reply.failed(new RemoteException(error));
+            }
+
+            @Override
+            public void close() {}
+        };
+        return new ClientRouter(new ServerClient(calls, selector, TIMES, cluster.clock), hold);
+    }
+
+    @Test
+    void staysWithAFollowerWhoseLeaderLostAWrite() {
+        ServerAddress requested = selector.server();
+        String lost = "leadership lost while committing log";
+        KVSRequest set = new KVSRequest(
+                "", "set", new DirEntryBuilder().key(Bytes.of("k")).build(), TestServer.NO_TOKEN);
+        Caller issuer = Caller.SELF.with(new Ticket(1, 2, 3, false));
+
+        var relayed = new TestServer.Call<>(
+                rejectingWith(ErrorMessages.FORWARDED + lost).call(KvMethods.APPLY, set, issuer));
+        assertThat(relayed.error()).endsWith(lost);
+        assertThat(selector.server()).isEqualTo(requested);
+
+        var own = new TestServer.Call<>(rejectingWith(lost).call(KvMethods.APPLY, set, issuer));
+        assertThat(own.error()).endsWith(lost);
+        assertThat(selector.server()).isNotEqualTo(requested);
+    }
+
+    @Test
+    void unavailableFeatureIsNotAFailureOfTheServer() {
+        ServerAddress requested = selector.server();
+        ClientRouter router = rejectingWith(FeatureErrors.UNAVAILABLE + "a server is down");
+
+        var trust =
+                new TestServer.Call<>(router.call(ClusterCaMethods.TRUST, DCSpecificRequestCodec.ZERO, Caller.SELF));
+
+        assertThat(trust.error()).endsWith("a server is down");
+        assertThat(selector.server()).isEqualTo(requested);
     }
 
     @Test

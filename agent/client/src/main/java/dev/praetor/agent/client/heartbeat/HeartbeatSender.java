@@ -436,16 +436,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         return generation.get();
     }
 
-    /** The heartbeat in flight notices the same failure, and moves on. */
-    @Override
-    public void failed(ServerAddress server, String method, String error) {
-        LOG.atError()
-                .addKeyValue("method", method)
-                .addKeyValue("server", server.hostAndPort())
-                .addKeyValue("error", error)
-                .log("RPC failed to server");
-    }
-
+    /** Keeps the server, because the heartbeat in flight notices the same failure and moves on. */
     @Override
     public void unavailable() {
         transport.onFailure().run();
