@@ -140,6 +140,10 @@ public final class LeaderHold {
         this.bypassed = bypassed;
     }
 
+    boolean isBypassed() {
+        return bypassed;
+    }
+
     /** Returns the number of RPCs waiting for an election. */
     public synchronized int parked() {
         return parked.size();

@@ -60,7 +60,17 @@ public final class StreamAdmission {
                 ROUTING,
                 request,
                 local,
-                () -> Reply.failed(new TryAgainException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER)),
+                () -> Reply.failed(unavailable()),
                 other -> Reply.failed(new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, DatacenterCalls.NO_PATH)));
+    }
+
+    /**
+     * A stream cannot be forwarded. It waits for a server that is catching up, but not for a stalled disk, because its
+     * client falls back to blocking queries only after the rejection.
+     */
+    private RuntimeException unavailable() {
+        return placement.hold().isBypassed()
+                ? new RpcException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER)
+                : new TryAgainException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER);
     }
 }
