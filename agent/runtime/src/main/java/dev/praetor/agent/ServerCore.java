@@ -288,6 +288,7 @@ record ServerCore(
 
     @Override
     public void close() {
+        FinalHandover.run(node.consensus());
         stop(node, network, migration);
     }
 
