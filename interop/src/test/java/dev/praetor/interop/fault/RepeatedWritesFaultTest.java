@@ -42,10 +42,10 @@ final class RepeatedWritesFaultTest {
         Profile.require("fault");
         FaultContext context = new FaultContext(new SplittableRandom(Seed.VALUE), System.err::println);
         try (Cluster cluster = Cluster.start(Layout.of(3, false, 0, false).with(PATIENT), directory);
-                CounterWorkload workload = new CounterWorkload(cluster);
+                CounterWorkload workload = new CounterWorkload(cluster, Duration.ofMillis(5));
                 ServerProcess gossiping = cluster.startClientAgent(PATIENT);
                 ServerProcess withoutGossip = cluster.startClientAgent(PATIENT + "gossip_lan { enabled = false }")) {
-            // A new cluster needs this only if its first leader was deposed at once.
+            // A new cluster needs this only if a loaded machine delays its first stable leader.
             Operator.eventually(() -> assertThat(new Operator(cluster)
                             .put(cluster.servers().getFirst(), "/v1/praetor/finish-upgrade", "")
                             .ok())

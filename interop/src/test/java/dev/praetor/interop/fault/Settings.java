@@ -6,10 +6,12 @@ import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.fault.nemesis.Nemeses;
+import dev.praetor.interop.fault.nemesis.Outage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /** Command-line settings of the fault suite: {@code -Dpraetor.soak} and {@code -Dpraetor.fault.kinds=REGEX}. */
 final class Settings {
@@ -30,7 +32,9 @@ final class Settings {
         if (kinds.isEmpty()) {
             return usual;
         }
-        assertThat(Nemeses.names()).as("faults that match %s", kinds).anyMatch(name -> name.matches(kinds));
+        assertThat(Stream.concat(Nemeses.names().stream(), Outage.names().stream()))
+                .as("faults that match %s", kinds)
+                .anyMatch(name -> name.matches(kinds));
         List<String> selected = new ArrayList<>(all);
         selected.removeIf(name -> !name.matches(kinds));
         require(selected.isEmpty() ? "no fault of this run matches " + kinds : "");

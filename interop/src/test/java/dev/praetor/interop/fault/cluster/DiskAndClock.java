@@ -75,6 +75,11 @@ public final class DiskAndClock {
         words.putLong(SYNC_DELAY_MICROS, by.toNanos() / 1000);
     }
 
+    /** Makes every sync wait until {@link #heal}. */
+    public void hangSyncs() {
+        words.putLong(SYNC_DELAY_MICROS, -1);
+    }
+
     /** Makes every sync fail with {@code EIO}. */
     public void failSyncs() {
         words.putLong(SYNC_ERRNO, EIO);

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param diskMegabytes the size of each server's private disk, which requires {@code network}, or 0 for a plain
  *     directory
  * @param faultyDisks whether disk and clock faults can be injected
- * @param raftMultiplier {@code performance.raft_multiplier}, which scales election timeouts
+ * @param raftMultiplier {@code performance.raft_multiplier}, which scales election timeouts, or {@link #UNTUNED}
  * @param environment extra environment variables
  * @param settings extra server settings, as HCL fragments
  */
@@ -26,6 +26,9 @@ public record Layout(
         int raftMultiplier,
         Map<String, String> environment,
         List<String> settings) {
+
+    /** Leaves all timeouts, snapshots and autopilot at the product's defaults, and enables DNS on loopback. */
+    public static final int UNTUNED = 0;
 
     /** Returns a layout with the shortest election timeouts. */
     public static Layout of(int servers, boolean network, int diskMegabytes, boolean faultyDisks) {

@@ -7,13 +7,17 @@ import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerProcess implements Closeable {
 
     private static final long STOP_LIMIT_SECONDS = 60;
+    private static final Pattern BYTES_SENT = Pattern.compile("bytes_sent:(\\d+)");
 
     private final String name;
     private final Path directory;
@@ -119,15 +124,18 @@ public final class ServerProcess implements Closeable {
                 .map(port -> "\"" + port.getKey() + "\": " + port.getValue())
                 .sorted()
                 .collect(Collectors.joining(", "));
+        String tuning = raftMultiplier == Layout.UNTUNED ? "" : """
+            "performance": {"raft_multiplier": %d, "rpc_hold_timeout": "2s"},
+            "raft_snapshot_threshold": 2000, "raft_snapshot_interval": "5s", "raft_trailing_logs": 1000,
+            "leave_on_terminate": false, "autopilot": {"server_stabilization_time": "1s", "cleanup_dead_servers": false},
+            """.formatted(raftMultiplier);
+        int dns = raftMultiplier == Layout.UNTUNED ? DnsConnection.PORT : -1;
         Files.writeString(configuration, """
             {"node_name": "%s", "server": true, "bind_addr": "%s", "data_dir": "%s", "log_level": "info",
-             "addresses": {"http": "%s"}, "ports": {%s, "dns": -1, "grpc": -1, "grpc_tls": -1},
-             "limits": {"http_max_conns_per_client": 1000},
-             "performance": {"raft_multiplier": %d, "rpc_hold_timeout": "2s"},
-             "raft_snapshot_threshold": 2000, "raft_snapshot_interval": "5s", "raft_trailing_logs": 1000,
-             "leave_on_terminate": false, "autopilot": {"server_stabilization_time": "1s", "cleanup_dead_servers": false}}
+             "addresses": {"http": "%s"}, "ports": {%s, "dns": %d, "grpc": -1, "grpc_tls": -1},
+             %s"limits": {"http_max_conns_per_client": 1000}}
             """.formatted(
-                        name, host.address(), host.data(), host.httpSetting(), ports, raftMultiplier));
+                        name, host.address(), host.data(), host.httpSetting(), ports, dns, tuning));
         List<String> command =
                 new ArrayList<>(List.of(Executable.path(), "agent", "-config-file", configuration.toString()));
         command.addAll(flags);
@@ -238,22 +246,42 @@ public final class ServerProcess implements Closeable {
 
     /** Resets the outgoing RPC and Raft connections, and returns their number. Requires a private network. */
     public long resetConnections() throws IOException {
+        return reset("dport");
+    }
+
+    /** Like {@link #resetConnections}, for the connections that other agents have opened to this server. */
+    public long resetIncomingConnections() throws IOException {
+        return reset("sport");
+    }
+
+    private long reset(String side) throws IOException {
+        return serverPortSockets(side, "--kill").count();
+    }
+
+    /** Returns the bytes that this agent has sent on its open connections to a server. Requires a private network. */
+    public long bytesSentTo(ServerProcess server) throws IOException {
+        return serverPortSockets("dport", "--info")
+                .filter(line -> line.contains(server.address() + ":") || line.contains(server.address() + "]:"))
+                .flatMap(line -> BYTES_SENT.matcher(line).results())
+                .mapToLong(sent -> Long.parseLong(sent.group(1)))
+                .sum();
+    }
+
+    private Stream<String> serverPortSockets(String side, String option) throws IOException {
         if (!(host instanceof NamespaceHost namespace)) {
             throw new IllegalStateException(name + " shares its network with other processes");
         }
+        String port = ":" + host.ports().get("server");
         return namespace
                 .holder()
-                .run(
-                        "ss",
-                        "--kill",
-                        "--tcp",
-                        "--numeric",
-                        "dport",
-                        "=",
-                        ":" + host.ports().get("server"))
+                .run("ss", option, "--oneline", "--tcp", "--numeric", side, "=", port)
                 .lines()
-                .filter(line -> line.startsWith("ESTAB"))
-                .count();
+                .filter(line -> line.startsWith("ESTAB"));
+    }
+
+    /** Connects to the DNS port, which only an {@linkplain Layout#UNTUNED untuned} agent has. */
+    public DnsConnection dns(Duration limit, ScheduledExecutorService timers) throws IOException {
+        return new DnsConnection(host, limit, timers);
     }
 
     /** Empties the data directory of a stopped server. */

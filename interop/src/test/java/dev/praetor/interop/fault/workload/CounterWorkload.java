@@ -27,12 +27,15 @@ public final class CounterWorkload implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private final Cluster cluster;
+    private final Duration pause;
     private final ClientThreads threads = new ClientThreads();
     private final List<Counting> clients = new ArrayList<>();
     private final AtomicInteger acknowledged = new AtomicInteger();
 
-    public CounterWorkload(Cluster cluster) {
+    /** @param pause the delay between two rounds of a client */
+    public CounterWorkload(Cluster cluster, Duration pause) {
         this.cluster = cluster;
+        this.pause = pause;
     }
 
     /** Starts a client as soon as its agent is in the catalog. */
@@ -45,7 +48,7 @@ public final class CounterWorkload implements AutoCloseable {
         String session = created.body().replaceAll("(?s).*\"ID\": ?\"([^\"]+)\".*", "$1");
         Counting client = new Counting(connection, agent.name() + "-" + clients.size(), session);
         clients.add(client);
-        threads.start(client, Duration.ofMillis(5));
+        threads.start(client, pause);
     }
 
     /** Waits until every client has finished several more rounds, and fails if any request has failed. */
