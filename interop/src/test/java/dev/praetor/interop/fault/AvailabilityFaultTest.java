@@ -85,6 +85,10 @@ final class AvailabilityFaultTest {
         List<ServerProcess> members = new ArrayList<>(cluster.servers());
         members.add(withGossip);
         Operator.eventually(() -> {
+            // Gossip would take up to 30 s to reconnect to a failed member.
+            for (ServerProcess server : cluster.servers()) {
+                operator.put(server, "/v1/agent/join/" + withGossip.serfAddress(), "");
+            }
             for (ServerProcess member : members) {
                 assertThat(operator.get(member, "/v1/agent/members").body())
                         .doesNotContainPattern("\"Status\": ?[^1 ]");
