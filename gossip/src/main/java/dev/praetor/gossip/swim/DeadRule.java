@@ -2,6 +2,7 @@ package dev.praetor.gossip.swim;
 
 import dev.praetor.gossip.codec.Dead;
 import dev.praetor.gossip.codec.Messages;
+import dev.praetor.gossip.codec.Suspect;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,12 @@ final class DeadRule {
     }
 
     void apply(Dead dead) {
-        apply(dead, null);
+        apply(dead, Messages.encode(dead), null);
+    }
+
+    /** Declares a node dead here, but tells the others only that it is suspect, so that it can refute in time. */
+    void applyLocally(Dead dead) {
+        apply(dead, Messages.encode(new Suspect(dead.incarnation(), dead.node(), dead.from())), null);
     }
 
     /**
@@ -31,10 +37,11 @@ final class DeadRule {
      */
     void leave(@Nullable Runnable onSent) {
         NodeRecord self = context.self();
-        apply(new Dead(self.incarnation(), self.name, self.name), onSent);
+        Dead left = new Dead(self.incarnation(), self.name, self.name);
+        apply(left, Messages.encode(left), onSent);
     }
 
-    private void apply(Dead dead, @Nullable Runnable onSent) {
+    private void apply(Dead dead, byte[] broadcast, @Nullable Runnable onSent) {
         NodeRecord node = context.nodes.get(dead.node());
         if (node == null || dead.incarnation() < node.incarnation()) {
             return;
@@ -48,7 +55,7 @@ final class DeadRule {
             context.log.warn("Refuting a dead message (from: " + dead.from() + ")");
             return;
         }
-        context.broadcasts.add(node.name, Messages.encode(dead), onSent);
+        context.broadcasts.add(node.name, broadcast, onSent);
         context.observer.count(MemberlistObserver.Counter.DEAD_MESSAGES, 1);
         node.incarnation(dead.incarnation());
         boolean voluntary = dead.node().equals(dead.from());

@@ -73,6 +73,13 @@ final class SuspectRule {
         if (limits.expectedConfirmations() > 0 && confirmations < limits.expectedConfirmations()) {
             context.observer.count(MemberlistObserver.Counter.DEGRADED_TIMEOUTS, 1);
         }
-        deadRule.apply(new Dead(node.incarnation(), node.name, context.settings.name()));
+        Dead dead = new Dead(node.incarnation(), node.name, context.settings.name());
+        if (confirmations == 0 && context.awareness.score() > 0) {
+            // This node may be the one that is cut off. When it returns, its verdict would fail a healthy node
+            // everywhere.
+            deadRule.applyLocally(dead);
+        } else {
+            deadRule.apply(dead);
+        }
     }
 }

@@ -83,6 +83,7 @@ final class Simulation {
         boolean leaving;
         long impairedNanos = Long.MIN_VALUE / 2;
         private final Map<String, Observation> known = new HashMap<>();
+        private final List<SimulatedNode> declaredDead = new ArrayList<>();
         private final Map<String, Boolean> present = new HashMap<>();
 
         SimulatedNode(String name) {
@@ -145,6 +146,7 @@ final class Simulation {
             if (node.state() != Node.State.DEAD) {
                 return;
             }
+            declaredDead.add(subject);
             if (!subject.running) {
                 truePositives++;
             } else if (subject.isImpaired() || isImpaired()) {
@@ -351,6 +353,14 @@ final class Simulation {
             }
         }
         return "";
+    }
+
+    /** Returns how often one of these nodes has declared another of them dead. */
+    long deathsAmong(List<SimulatedNode> group) {
+        return group.stream()
+                .flatMap(node -> node.declaredDead.stream())
+                .filter(group::contains)
+                .count();
     }
 
     int falsePositives() {

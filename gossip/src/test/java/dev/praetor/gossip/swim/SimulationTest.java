@@ -7,6 +7,7 @@ import dev.praetor.build.Seed;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.swim.Simulation.SimulatedNode;
 import dev.praetor.gossip.transport.SimulatedNetwork.Conditions;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +59,28 @@ final class SimulationTest {
         assertThat(simulation.falsePositives()).isZero();
         simulation.heal();
         simulation.converge(Duration.ofMinutes(4));
+    }
+
+    @Test
+    void nodeThatReturnsFromIsolationFailsNoHealthyNodeElsewhere() {
+        for (int seconds = 2; seconds <= 45; seconds++) {
+            Simulation simulation = new Simulation(SEED + seconds, null, false);
+            simulation.grow(5);
+            simulation.converge(Duration.ofMinutes(4));
+            InetAddress isolated = simulation.nodes.getLast().host.address().getAddress();
+            List<SimulatedNode> healthy = simulation.nodes.subList(0, 4);
+            for (SimulatedNode node : healthy) {
+                simulation.network.cut(isolated, node.host.address().getAddress());
+                simulation.network.cut(node.host.address().getAddress(), isolated);
+            }
+            simulation.run(Duration.ofSeconds(seconds));
+            simulation.network.heal();
+            simulation.run(Duration.ofSeconds(30));
+
+            assertThat(simulation.deathsAmong(healthy))
+                    .as("after %d s of isolation", seconds)
+                    .isZero();
+        }
     }
 
     @Test
