@@ -31,8 +31,8 @@ final class AvailabilityFaultTest {
 
     private static final List<String> USUAL = List.of(
             "outage leader stop with gossip",
-            "outage leader black hole without gossip",
-            "outage follower deaf with gossip",
+            "outage leader mute without gossip",
+            "outage follower black hole with gossip",
             "outage leader hung disk with gossip");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

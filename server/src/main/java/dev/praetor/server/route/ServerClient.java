@@ -210,7 +210,7 @@ public final class ServerClient {
                 && (error.code() == ErrorCode.FEATURE_UNAVAILABLE
                         || (ticketed
                                 && error.code() == ErrorCode.OUTCOME_UNKNOWN
-                                && String.valueOf(error.getMessage()).startsWith(CALL_ERROR_PREFIX)));
+                                && ErrorMessages.isForwarded(String.valueOf(error.getMessage()))));
     }
 
     private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome) {
