@@ -12,6 +12,9 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.TryAgainException;
+import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.server.dispatch.GuardedCalls;
+import dev.praetor.server.dispatch.StreamTokens;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +49,27 @@ class PlacementTest {
                 .whenDone(outcomes::add);
         assertThat(outcomes).containsExactly(new Outcome.Success<>("at dc2"));
         assertThat(attempts).isZero();
+    }
+
+    @Test
+    void streamWaitsForAServerThatCatchesUpButNotForAStalledDisk() {
+        LeaderHold follower =
+                new LeaderHold(Duration.ofSeconds(7), timers, Runnable::run, new Random(1), true, () -> false);
+        follower.leadership(new Leadership(1, "other", false));
+        StreamAdmission admission = new StreamAdmission(
+                () -> true,
+                new Placement("dc1", follower),
+                new GuardedCalls(TokenResolver.OFF, () -> true),
+                new StreamTokens(TokenResolver.OFF, timers, Runnable::run));
+        Runnable subscribe =
+                () -> admission.admit("", "", _ -> {}).map(_ -> "admitted").whenDone(outcomes::add);
+
+        subscribe.run();
+        assertThat(outcomes).isEmpty();
+
+        follower.setBypassed(true);
+        subscribe.run();
+        assertThat(outcomes).singleElement().isInstanceOf(Outcome.Failure.class);
     }
 
     @Test
