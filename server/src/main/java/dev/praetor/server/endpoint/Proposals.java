@@ -152,7 +152,7 @@ public final class Proposals {
      * overloaded, and a retry would add to the load.
      */
     private RuntimeException toException(Submission.NotAccepted notAccepted, String errorPrefix) {
-        if (consensus.leadership().leading()) {
+        if (consensus.leadership().leading() && !notAccepted.equals(Submission.NotAccepted.NOT_LEADER)) {
             // Consul's prefix would make a mistake in a value look like a failure of the cluster.
             String prefix = notAccepted.code() == ErrorCode.INVALID_VALUE ? "" : errorPrefix;
             return RpcException.prefixed(prefix, notAccepted.code(), notAccepted.reason());
