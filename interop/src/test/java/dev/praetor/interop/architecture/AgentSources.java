@@ -45,6 +45,13 @@ final class AgentSources {
         addModule(ROOT);
     }
 
+    /** Also includes the commands. */
+    static AgentSources withCommands() throws IOException {
+        AgentSources sources = new AgentSources();
+        sources.addModule(ROOT.resolve("cli"));
+        return sources;
+    }
+
     List<Source> all() {
         return sources;
     }

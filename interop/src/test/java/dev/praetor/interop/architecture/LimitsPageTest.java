@@ -35,7 +35,7 @@ final class LimitsPageTest {
     private final AgentSources sources;
 
     LimitsPageTest() throws IOException {
-        sources = new AgentSources();
+        sources = AgentSources.withCommands();
     }
 
     @Test

@@ -37,7 +37,7 @@ public enum ErrorCode {
     LEADER_RATE_LIMITED("rate limit exceeded for operation that can only be performed by the leader*"),
     STORE_FULL("State store quota exceeded: *", "Raft error when restoring snapshot: State store quota exceeded: *"),
     /** A value breaks one of the {@code key_rules}. */
-    INVALID_VALUE("Invalid value for key \"*"),
+    INVALID_VALUE("Invalid value for key *"),
     TOO_MANY_CHECKS("Too many checks: *"),
     UNKNOWN_METHOD("rpc: can't find *"),
     FEATURE_UNAVAILABLE(FeatureErrors.UNAVAILABLE + "*"),
