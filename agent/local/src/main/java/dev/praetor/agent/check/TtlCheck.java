@@ -27,8 +27,9 @@ final class TtlCheck implements RunningCheck {
     private final Consumer<CheckState> persistence;
     private final Duration firstDeadline;
 
-    /** Whether the TTL had passed before the agent restarted, so that the check's output already says so. */
-    private final boolean startsExpired;
+    /** Whether {@link #lastOutput} reports an expiry from before the agent restarted. */
+    @GuardedBy("this")
+    private boolean outputShowsExpiry;
 
     /** The deadline in seconds since the epoch, or 0 if there is none. */
     @GuardedBy("this")
@@ -71,7 +72,7 @@ final class TtlCheck implements RunningCheck {
         this.persistence = persistence;
         this.lastStatus = resumed == null ? check.check().status() : resumed.status();
         this.lastOutput = resumed == null ? "" : resumed.output();
-        this.startsExpired =
+        this.outputShowsExpiry =
                 resumed != null && resumed.expires() == 0 && resumed.status().equals(HealthCheck.CRITICAL);
         this.firstDeadline = resumed == null ? ttl : remaining(resumed, ttl, clock.wallMillis());
     }
@@ -87,9 +88,7 @@ final class TtlCheck implements RunningCheck {
 
     @Override
     public synchronized void start() {
-        if (!startsExpired) {
-            arm(firstDeadline);
-        }
+        arm(firstDeadline);
     }
 
     /** Returns the deadline in seconds since the epoch, or 0 if it has passed. */
@@ -105,6 +104,7 @@ final class TtlCheck implements RunningCheck {
             }
             lastStatus = status;
             lastOutput = truncated;
+            outputShowsExpiry = false;
             expired = false;
             arm(ttl);
         }
@@ -143,7 +143,7 @@ final class TtlCheck implements RunningCheck {
                 return;
             }
             expired = true;
-            output = Output.expired(lastOutput);
+            output = outputShowsExpiry ? lastOutput : Output.expired(lastOutput);
         }
         results.report(check, CheckResult.critical(output));
     }

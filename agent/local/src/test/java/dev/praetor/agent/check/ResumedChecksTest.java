@@ -125,6 +125,15 @@ class ResumedChecksTest {
     }
 
     @Test
+    void expiredTtlStartsTheDeregistrationTimeoutAgain() {
+        restartTtl("5s", 6);
+
+        after(1);
+
+        assertThat(check().criticalSinceNanos()).isNotNull();
+    }
+
+    @Test
     void probeKeepsItsResultAndRunsAtOnce() {
         start("\"TCP\":\"a:1\",\"Interval\":\"1h\"", List.of(new SavedResult("x", "", "tcp", "warning", "slow", 0)));
 
