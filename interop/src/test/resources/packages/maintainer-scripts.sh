@@ -14,6 +14,13 @@ rm -f /usr/bin/systemctl
 cat >/usr/bin/systemctl <<'END'
 #!/bin/sh
 echo "$*" >>/run/systemctl-calls
+case $* in
+    *daemon-reload*)
+        cat /usr/lib/systemd/system/praetor.service /run/systemd/system/praetor.service.d/*.conf 2>/dev/null |
+            sed -n 's/^RestartKillSignal=//p' | tail -n 1 >/run/loaded-signal
+        ;;
+    *try-restart*) cat /run/loaded-signal >>/run/restart-signals ;;
+esac
 END
 chmod 755 /usr/bin/systemctl
 : >/run/systemctl-calls
@@ -72,6 +79,17 @@ upgrade_keeps_a_deleted_configuration_deleted() {
     rm $config
     quiet_dpkg --install praetor_1_all.deb
     need test ! -e $config
+}
+
+only_a_release_with_planned_restarts_gets_their_signal() {
+    install_first_release
+    quiet_dpkg --unpack praetor_1_all.deb
+    # Another package does this in the same run of apt.
+    systemctl daemon-reload
+    quiet_dpkg --configure praetor
+    need test "$(cat /run/loaded-signal)" = SIGALRM
+    quiet_dpkg --install praetor_2_all.deb
+    need test "$(xargs </run/restart-signals)" = 'SIGTERM SIGALRM'
 }
 
 policy_can_forbid_the_restart() {
