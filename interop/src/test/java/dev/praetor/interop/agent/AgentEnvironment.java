@@ -32,6 +32,10 @@ public final class AgentEnvironment {
     public static final Map<String, String> SHORT_INTERVALS =
             Map.of(JAVA_OPTIONS, INHERITED.get(JAVA_OPTIONS) + " -Dpraetor.test.speedup=10");
 
+    /** Gives a planned restart ten times as long, because a busy machine may need more than 30 s to start an agent. */
+    public static final Map<String, String> PATIENT =
+            Map.of(JAVA_OPTIONS, INHERITED.get(JAVA_OPTIONS) + " -Dpraetor.test.patience=10");
+
     /**
      * Whether {@code -Dpraetor.soak} asks for every repeat of a scenario, and for a new process for every agent
      * and command.

@@ -24,12 +24,19 @@ public final class EnrolledCluster implements AutoCloseable {
     public static final String FIRST = "s1";
 
     private final Path directory;
+    private final Map<String, String> environment;
     private final Map<String, TestAgent> agents = new HashMap<>();
     private final Map<String, Integer> httpsPorts = new HashMap<>();
     private String management = "";
 
     public EnrolledCluster(Path directory) {
+        this(directory, Map.of());
+    }
+
+    /** @param environment additional variables for the agents */
+    public EnrolledCluster(Path directory, Map<String, String> environment) {
         this.directory = directory;
+        this.environment = environment;
     }
 
     /** Starts the first server, with additional settings in HCL. */
@@ -78,8 +85,7 @@ public final class EnrolledCluster implements AutoCloseable {
 
     /** Starts an agent without waiting for it to join. */
     public TestAgent launch(String node) {
-        TestAgent agent =
-                TestAgent.launch(Executable.path(), directory, List.of("-config-dir=" + directory.resolve(node)));
+        TestAgent agent = TestAgent.launch(directory, List.of("-config-dir=" + directory.resolve(node)), environment);
         agents.put(node, agent);
         return agent;
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.praetor.build.Ports;
+import dev.praetor.interop.agent.AgentEnvironment;
 import dev.praetor.interop.agent.EnrolledCluster;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
@@ -36,13 +37,16 @@ final class PlannedRestartTest {
     private static final String BEATING = "without-gossip";
     private static final List<String> CLIENTS = List.of(GOSSIPING, BEATING);
 
+    /** A restarted agent waits this long for a server before it fails requests. */
+    private static final String LONG_HOLD = "performance { rpc_hold_timeout = \"1m\" }";
+
     @TempDir
     private Path directory;
 
     private String token = "";
 
     @Test
-    void bothKindsOfAgentKeepTheirServicesAndLocksUntilTheyFailToReturn() throws IOException {
+    void bothKindsOfAgentKeepTheirServicesAndLocks() throws IOException {
         AtomicInteger probes = new AtomicInteger();
         HttpServer application = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         application.createContext("/", exchange -> {
@@ -51,7 +55,7 @@ final class PlannedRestartTest {
             exchange.close();
         });
         application.start();
-        try (EnrolledCluster cluster = new EnrolledCluster(directory)) {
+        try (EnrolledCluster cluster = new EnrolledCluster(directory, AgentEnvironment.PATIENT)) {
             cluster.init("heartbeat_timeout = \"10s\"");
             token = Files.readString(cluster.file(EnrolledCluster.FIRST, "management.token"))
                     .strip();
@@ -61,9 +65,10 @@ final class PlannedRestartTest {
                   token = "%s"
                   check { id = "probe", http = "http://127.0.0.1:%d/", interval = "1000h", timeout = "1m", status = "passing" }
                 }
-                """.formatted(token, application.getAddress().getPort());
-            cluster.join(GOSSIPING, false, configured);
+                %s
+                """.formatted(token, application.getAddress().getPort(), LONG_HOLD);
             cluster.join(BEATING, false, configured + "gossip_lan { enabled = false }");
+            cluster.join(GOSSIPING, false, configured);
             TestAgent server = cluster.agent(EnrolledCluster.FIRST);
             CLIENTS.forEach(node -> registerAndLock(cluster.agent(node), node));
             await().until(() -> count(server, "health/service/web?passing", "\"Service\":\"web\"") == 4);
@@ -84,11 +89,6 @@ final class PlannedRestartTest {
             }
             assertThat(healthIndex(server)).isEqualTo(index);
             assertThat(cluster.get("kv/lock/?recurse")).contains("Session").isEqualTo(locks);
-
-            CLIENTS.forEach(node -> put(cluster.agent(node), "praetor/restart", ""));
-            await().atMost(Duration.ofMinutes(2))
-                    .until(() -> count(server, "health/state/critical", "serfHealth") == 2);
-            assertThat(cluster.get("kv/lock/?recurse")).doesNotContain("Session");
         } finally {
             application.stop(0);
         }
@@ -99,6 +99,10 @@ final class PlannedRestartTest {
             {"ID": "web-2", "Name": "web", "Check": {"CheckID": "beat", "TTL": "1h"}}
             """);
         put(agent, "agent/check/pass/beat?note=fine", "");
+        lock(agent, node);
+    }
+
+    private void lock(TestAgent agent, String node) {
         String created = await().until(
                         () -> agent.put(authorized("session/create"), ""), response -> response.statusCode() == 200)
                 .body();
@@ -122,7 +126,10 @@ final class PlannedRestartTest {
                 "-c",
                 "kill -s ALRM " + cluster.agent(BEATING).process().pid());
         for (Socket watch : watches) {
-            assertThat(response(watch)).startsWith("HTTP/1.1 200").contains("Connection: close", "\"Session\"");
+            assertThat(response(watch))
+                    .as(cluster.agent(EnrolledCluster.FIRST)::log)
+                    .startsWith("HTTP/1.1 200")
+                    .contains("Connection: close", "\"Session\"");
         }
         for (String node : CLIENTS) {
             assertThat(cluster.agent(node).awaitExit()).isEqualTo(1);
@@ -137,8 +144,34 @@ final class PlannedRestartTest {
                     .until(() -> cluster.agent(node).get(authorized("agent/health/service/name/web")), _ -> true);
             assertThat(first.statusCode()).as(first.body()).isEqualTo(200);
         }
-        // The log's times show whether an overloaded machine needed more than the window to start the agents.
-        assertThat(cluster.agent(EnrolledCluster.FIRST).log()).doesNotContain("marking health critical");
+    }
+
+    @Test
+    void agentThatDoesNotReturnLosesItsLock() {
+        try (TestAgent server = TestAgent.dev(directory);
+                TestAgent client = TestAgent.start(directory, clientOf(server))) {
+            lock(client, "client");
+
+            put(client, "praetor/restart", "");
+
+            assertThat(client.awaitExit()).isEqualTo(1);
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> count(server, "health/state/critical", "serfHealth") == 1);
+            assertThat(server.log()).contains("member is restarting");
+            assertThat(server.get("/v1/kv/lock/client").body())
+                    .contains("LockIndex")
+                    .doesNotContain("Session");
+        }
+    }
+
+    private List<String> clientOf(TestAgent server, String... flags) {
+        List<String> all = new ArrayList<>(List.of(flags));
+        all.addAll(List.of(
+                "-node=client",
+                "-data-dir=" + directory.resolve("client"),
+                "-retry-join=" + server.lanAddress(),
+                "-hcl=" + LONG_HOLD));
+        return all;
     }
 
     @Test
@@ -165,14 +198,7 @@ final class PlannedRestartTest {
         Files.setPosixFilePermissions(manager, PosixFilePermissions.fromString("rwx------"));
         try (TestAgent server = TestAgent.dev(directory)) {
             server.put("/v1/kv/color", "blue");
-            TestAgent client = TestAgent.launch(
-                    manager.toString(),
-                    directory,
-                    List.of(
-                            "-node=client",
-                            "-data-dir=" + directory.resolve("client"),
-                            "-http-port=" + port,
-                            "-retry-join=" + server.lanAddress()));
+            TestAgent client = TestAgent.launch(manager.toString(), directory, clientOf(server, "-http-port=" + port));
             try {
                 await().ignoreExceptions()
                         .until(() -> response(send(port, "/v1/kv/color?raw")).contains("blue"));

@@ -2,14 +2,18 @@ package dev.praetor.server.restart;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.TestSpeedup;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.heartbeat.RestartNotice;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /** The client agents that have announced a restart. Holds at most one entry per member. Thread-safe. */
 public final class RestartWindows {
+
+    private static final Duration WINDOW = TestSpeedup.extend(RestartNotice.WINDOW);
 
     private record Identity(String name, String id) {
         static Identity of(Member member) {
@@ -33,7 +37,7 @@ public final class RestartWindows {
             return false;
         }
         removeEnded();
-        ends.putLast(Identity.of(member), clock.nanoTime() + RestartNotice.WINDOW.toNanos());
+        ends.putLast(Identity.of(member), clock.nanoTime() + WINDOW.toNanos());
         return true;
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.base.time.TestSpeedup;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
@@ -51,7 +52,8 @@ public final class ResultFile {
             byte[] content = Files.readAllBytes(file);
             Files.delete(file);
             SavedResults saved = JsonReader.decode(content, SavedResultsCodec.INSTANCE, JsonMode.LENIENT);
-            return Math.abs(wallSeconds - saved.savedAt()) <= MAX_AGE.toSeconds()
+            long age = Math.abs(wallSeconds - saved.savedAt());
+            return age <= TestSpeedup.extend(MAX_AGE).toSeconds()
                     ? Objects.requireNonNullElse(saved.results(), List.of())
                     : null;
         } catch (NoSuchFileException absent) {
