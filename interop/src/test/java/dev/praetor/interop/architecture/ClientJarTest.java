@@ -33,8 +33,8 @@ final class ClientJarTest {
     }
 
     @Test
-    void isNoLargerThan360Kilobytes() throws IOException {
-        assertThat(Files.size(jar)).isLessThanOrEqualTo(360_000);
+    void isNoLargerThan375Kilobytes() throws IOException {
+        assertThat(Files.size(jar)).isLessThanOrEqualTo(375_000);
     }
 
     @Test

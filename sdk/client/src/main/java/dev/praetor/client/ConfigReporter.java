@@ -45,7 +45,7 @@ public interface ConfigReporter extends AutoCloseable {
      */
     void restartNeeded(long index, String reason);
 
-    /** Stops reporting, and tries to withdraw the report in the background. */
+    /** Stops reporting, and withdraws the report in the background unless the client is closed first. */
     @Override
     void close();
 }

@@ -119,17 +119,6 @@ public interface Configuration {
      * @return the reporter
      */
     default ConfigReporter reporter(String serviceId) {
-        return reporter("", serviceId);
-    }
-
-    /**
-     * Like {@link #reporter(String)}, for any instance in the catalog.
-     *
-     * @param node the instance's node
-     * @param serviceId the instance's ID
-     * @return the reporter
-     */
-    default ConfigReporter reporter(String node, String serviceId) {
         throw new UnsupportedOperationException("reporter");
     }
 

@@ -85,13 +85,13 @@ public final class ClientConfiguration implements Configuration {
     public Configuration reportingAs(String serviceId) {
         BindingReports shared = values.reports(
                 List.of(cluster.datacenter(), prefix, serviceId),
-                () -> new BindingReports(cluster.agents().thread(), reporter("", serviceId)));
+                () -> new BindingReports(cluster.agents().thread(), reporter(serviceId)));
         return new ClientConfiguration(cluster, values, prefix, shared);
     }
 
     @Override
-    public ClientReporter reporter(String node, String serviceId) {
-        return new ClientReporter(cluster, node, serviceId, prefix);
+    public ClientReporter reporter(String serviceId) {
+        return new ClientReporter(cluster, serviceId, prefix);
     }
 
     @Override

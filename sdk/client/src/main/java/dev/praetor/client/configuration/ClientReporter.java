@@ -8,11 +8,11 @@ import dev.praetor.client.http.Agents;
 import dev.praetor.client.http.Failures;
 import dev.praetor.client.http.Futures;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.ServerFailure;
 import dev.praetor.client.time.ClientThread;
 import dev.praetor.client.watch.Backoff;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,6 @@ final class ClientReporter implements ConfigReporter {
 
     private final Cluster cluster;
     private final Agents agents;
-    private final String node;
     private final String serviceId;
     private final String prefix;
     private final Backoff backoff = new Backoff(REPEAT_INTERVAL, new Random());
@@ -47,14 +46,12 @@ final class ClientReporter implements ConfigReporter {
     private int address;
     private ClientThread.@Nullable Timer timer;
 
-    /** @param node empty for an instance of the client's agent */
-    ClientReporter(Cluster cluster, String node, String serviceId, String prefix) {
+    ClientReporter(Cluster cluster, String serviceId, String prefix) {
         if (serviceId.isEmpty()) {
             throw new IllegalArgumentException("The service ID must not be empty.");
         }
         this.cluster = cluster;
         this.agents = cluster.agents();
-        this.node = Objects.requireNonNull(node, "node");
         this.serviceId = serviceId;
         this.prefix = prefix;
         this.address = agents.addresses().latest();
@@ -80,27 +77,12 @@ final class ClientReporter implements ConfigReporter {
         replace(Request.json(
                 "PUT",
                 PATH,
-                Map.of(
-                        "Node",
-                        node,
-                        "ServiceID",
-                        serviceId,
-                        "Prefix",
-                        prefix,
-                        "Index",
-                        index,
-                        "Status",
-                        status,
-                        "Reason",
-                        cut)));
+                Map.of("ServiceID", serviceId, "Prefix", prefix, "Index", index, "Status", status, "Reason", cut)));
     }
 
     /** Removes the report until the next one. */
     void withdraw() {
-        replace(Request.delete(PATH)
-                .with("node", node)
-                .with("service-id", serviceId)
-                .with("prefix", prefix));
+        replace(Request.delete(PATH).with("service-id", serviceId).with("prefix", prefix));
     }
 
     @Override
@@ -142,8 +124,8 @@ final class ClientReporter implements ConfigReporter {
     @SuppressWarnings("ReferenceEquality") // Each report is a new request.
     private void completed(Request request, @Nullable AgentResponse response) {
         sending = false;
-        boolean stored = response != null && response.status() == 200;
-        if (stored) {
+        int status = response == null ? 0 : response.status();
+        if (status == 200) {
             warned = false;
             backoff.reset();
         } else {
@@ -153,10 +135,15 @@ final class ClientReporter implements ConfigReporter {
                 log(response);
             }
         }
+        boolean isReport = request.method().equals("PUT");
         if (request != latest) {
             send();
-        } else if (request.method().equals("PUT")) {
-            timer = agents.thread().after(stored ? REPEAT_INTERVAL : backoff.afterFailure(false), this::send);
+        } else if (response == null || ServerFailure.isTemporary(request, response) || (isReport && status == 404)) {
+            // After a 404, the instance may be about to register. A lost withdrawal would make `kv sync` wait in vain.
+            timer = agents.thread().after(backoff.afterFailure(status == 429), this::send);
+        } else if (isReport) {
+            // This includes a denied report, which the agent logs each time.
+            timer = agents.thread().after(REPEAT_INTERVAL, this::send);
         }
     }
 
