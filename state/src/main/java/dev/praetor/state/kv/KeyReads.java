@@ -3,6 +3,7 @@ package dev.praetor.state.kv;
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.wire.Unsigned;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import java.util.List;
@@ -50,11 +51,13 @@ public final class KeyReads {
     }
 
     /**
-     * Returns whether a key under a prefix was written or deleted after an index. Deletions count only until their
-     * tombstones are reaped, whereas {@link #lastChange} assumes that every reaped tombstone was under the prefix.
+     * Returns whether a key under a prefix was written or deleted after an index. A restore writes every key. Deletions
+     * count only until their tombstones are reaped, whereas {@link #lastChange} assumes that every reaped tombstone was
+     * under the prefix.
      */
-    public static boolean isKnownToDiffer(StateReader state, Bytes prefix, @Unsigned long index) {
-        return Long.compareUnsigned(KeyIndexes.ofRows(state, KeyTables.rowKey(Scope.LOCAL, prefix)), index) > 0;
+    public static boolean isKnownToDiffer(StateSnapshot state, Bytes prefix, @Unsigned long index) {
+        @Unsigned long rows = KeyIndexes.ofRows(state, KeyTables.rowKey(Scope.LOCAL, prefix));
+        return Long.compareUnsigned(Math.max(rows, state.floor()), index) > 0;
     }
 
     /** Returns an index after which no key under a prefix was written or deleted. */

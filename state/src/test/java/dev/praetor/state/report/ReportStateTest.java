@@ -16,6 +16,7 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.interest.InterestIndex;
+import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
@@ -155,6 +156,29 @@ final class ReportStateTest {
         assertThat(all()).singleElement().matches(InstanceReport::pending);
         report("n1", "web-1", "shop/", "applied");
         assertThat(all()).singleElement().matches(row -> !row.pending());
+    }
+
+    /** Restored keys keep their old indexes, and an instance repeats its report until it has read them. */
+    @Test
+    void isPendingUntilItHasSeenARestore() {
+        machine.register("n1", Machine.service("web-1", "web").build());
+        machine.key("set", "shop/a", "1");
+        StateSnapshot saved = machine.snapshot();
+        machine.key("set", "shop/a", "2");
+        long before = machine.index();
+        StateMachine restored = new StateMachine();
+        restored.replace(before + 1, saved);
+
+        for (long seen : new long[] {before, before + 1}) {
+            ConfigReport report = new ConfigReport("n1", "web-1", "shop/", seen, "applied", "");
+            ReportWrite write = new ReportWrite("", report, false, new WriteRequest(""));
+            restored.apply(seen + 2, new Command(ReportStateModule.REPORT_CONFIG, write));
+            assertThat(new ListReports("", false, "", "")
+                            .run(restored.snapshot())
+                            .value())
+                    .extracting(InstanceReport::pending)
+                    .containsExactly(seen == before);
+        }
     }
 
     @Test
