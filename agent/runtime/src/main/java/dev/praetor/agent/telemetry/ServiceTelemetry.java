@@ -10,6 +10,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.catalog.HealthCheck;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /** The {@code praetor.service.*} gauges, which only the leader reports. They are counted when read. Thread-safe. */
@@ -18,8 +19,9 @@ public final class ServiceTelemetry {
     private final Metrics metrics;
     private final Consensus consensus;
     private final Clock clock;
+    private final ReentrantLock lock = new ReentrantLock();
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private final ServiceCensus census = new ServiceCensus();
 
     private ServiceTelemetry(Metrics metrics, Consensus consensus, Clock clock) {
@@ -35,18 +37,29 @@ public final class ServiceTelemetry {
         metrics.restrictedGauge("praetor.service.config_rejected", telemetry::rejections);
     }
 
-    private synchronized void observe() {
+    /** Runs on the timer thread, so it must not wait while a reader counts a large catalog. That count observes too. */
+    private void observe() {
         // A server that replays its log would see services depart that have long been gone.
-        if (!metrics.isWatched() || !consensus.hasCaughtUp()) {
+        if (!metrics.isWatched() || !consensus.hasCaughtUp() || !lock.tryLock()) {
             return;
         }
-        census.observe(consensus.snapshot(), clock.nanoTime());
-        metrics.gaugeFamily("praetor.service.omitted")
-                .replace(consensus.leadership().leading() ? Map.of(List.of(), (double) census.omitted()) : Map.of());
+        try {
+            census.observe(consensus.snapshot(), clock.nanoTime());
+            metrics.gaugeFamily("praetor.service.omitted")
+                    .replace(
+                            consensus.leadership().leading() ? Map.of(List.of(), (double) census.omitted()) : Map.of());
+        } finally {
+            lock.unlock();
+        }
     }
 
-    private synchronized List<Count> counts() {
-        return consensus.leadership().leading() ? census.count(consensus.snapshot(), clock.nanoTime()) : List.of();
+    private List<Count> counts() {
+        lock.lock();
+        try {
+            return consensus.leadership().leading() ? census.count(consensus.snapshot(), clock.nanoTime()) : List.of();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private List<RestrictedSeries> instances() {
