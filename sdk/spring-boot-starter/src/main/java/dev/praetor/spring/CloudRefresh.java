@@ -2,6 +2,7 @@ package dev.praetor.spring;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
@@ -9,6 +10,7 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,15 +21,18 @@ import org.springframework.core.NestedExceptionUtils;
  * Tells Spring Cloud about an applied change, which recreates the {@code @RefreshScope} beans and Gateway's routes.
  * Thread-safe.
  *
- * <p>A {@code RefreshEvent} would do that too, but it first loads all imports again. The environment is already up to
- * date, so this runs only the two steps that follow.
+ * <p>A {@code RefreshEvent} would do that too, but it first loads all imports again, and then rebinds every
+ * {@code @ConfigurationProperties} bean. The starter has already updated the environment and the application's beans.
+ * Rebinding also does harm in Spring Cloud 2026.0, which resets each bean first: Gateway's discovery locator loses
+ * its predicates, and one service receives all requests. So this rebinds only the bean with Gateway's routes.
  */
 final class CloudRefresh implements ApplicationListener<PayloadApplicationEvent<ConfigChangedEvent>>, LiveProperties {
 
     private static final Log LOG = LogFactory.getLog(CloudRefresh.class);
-    private static final List<String> GATEWAY_PROPERTIES = Stream.of("", "server.webflux.", "server.webmvc.", "mvc.")
-            .flatMap(variant -> Stream.of(variant + "routes", variant + "default-filters"))
-            .map(name -> "spring.cloud.gateway." + name)
+    private static final List<String> GATEWAY_PREFIXES =
+            List.of("spring.cloud.gateway.server.webflux", "spring.cloud.gateway.server.webmvc");
+    private static final List<String> GATEWAY_PROPERTIES = GATEWAY_PREFIXES.stream()
+            .flatMap(prefix -> Stream.of(prefix + ".routes", prefix + ".default-filters"))
             .toList();
 
     private final ConfigurableApplicationContext context;
@@ -43,11 +48,16 @@ final class CloudRefresh implements ApplicationListener<PayloadApplicationEvent<
 
     @Override
     public void onApplicationEvent(PayloadApplicationEvent<ConfigChangedEvent> event) {
+        Set<String> names = event.getPayload().names();
         refreshed = findRefreshed();
         try {
             try {
-                context.publishEvent(
-                        new EnvironmentChangeEvent(context, event.getPayload().names()));
+                if (names.stream().anyMatch(PropertyNames.of(GATEWAY_PROPERTIES)::includes)) {
+                    context.getBeanProvider(ConfigurationPropertiesRebinder.class)
+                            .ifAvailable(this::rebindGateway);
+                }
+                // The rebinder ignores an event whose source is not the context.
+                context.publishEvent(new EnvironmentChangeEvent(this, names));
             } finally {
                 scope.refreshAll();
             }
@@ -55,11 +65,20 @@ final class CloudRefresh implements ApplicationListener<PayloadApplicationEvent<
             refreshed = name -> false;
             // The message may quote a value.
             LOG.warn("Spring Cloud failed to refresh its beans after a change to "
-                    + event.getPayload().names() + " ("
+                    + names + " ("
                     + NestedExceptionUtils.getMostSpecificCause(failure)
                             .getClass()
                             .getName()
                     + "). Check these values.");
+        }
+    }
+
+    private void rebindGateway(ConfigurationPropertiesRebinder rebinder) {
+        for (String bean : context.getBeanNamesForAnnotation(ConfigurationProperties.class)) {
+            ConfigurationProperties bound = context.findAnnotationOnBean(bean, ConfigurationProperties.class, false);
+            if (bound != null && GATEWAY_PREFIXES.contains(bound.prefix())) {
+                rebinder.rebind(bean);
+            }
         }
     }
 

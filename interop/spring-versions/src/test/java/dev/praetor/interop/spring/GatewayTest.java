@@ -71,6 +71,7 @@ final class GatewayTest {
 
         client.keys().put("app/application.yml", route("/v2"));
         awaitResponse(gateway, "/v2/quote", "orders/v2/quote");
+        awaitResponse(gateway, "/stock/count", "stock/count");
         assertThat(context.getBean("praetorCloudRefresh", LiveProperties.class)
                         .isLive("spring.cloud.gateway.server.webflux.routes[0].predicates[0]"))
                 .isTrue();

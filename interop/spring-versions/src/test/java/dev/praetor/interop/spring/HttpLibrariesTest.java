@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.web.client.RestClient;
 
@@ -92,10 +93,12 @@ final class HttpLibrariesTest {
         // Loading the library must not count toward a timeout.
         await().ignoreExceptions().until(() -> get(rest, "http://127.0.0.1:" + healthy + "/") != null);
 
+        // Spring Boot 3.5 does not run later interceptors again, so a retry has the header of the first attempt.
+        String port = SpringBootVersion.getVersion().startsWith("3.") ? "\\d+" : "" + healthy;
         CompletableFuture<String> timedOut = CompletableFuture.supplyAsync(() -> get(rest, "http://slow/"));
         assertThat(Stream.generate(() -> get(rest, "http://orders/")).limit(6))
                 .allSatisfy(
-                        response -> assertThat(response).startsWith(userAgent).endsWith("[" + healthy + "]"));
+                        response -> assertThat(response).startsWith(userAgent).matches(".* \\[" + port + "]"));
         await().until(timedOut::isCompletedExceptionally);
         assertThat(unanswered).hasValue(1);
     }

@@ -43,8 +43,8 @@ final class MixedFleetTest {
     Path directory;
 
     private ConfigurableApplicationContext runWithTls(String... properties) {
-        Stream<String> tls = Stream.of("keystore", "truststore")
-                .map(store -> "spring.ssl.bundle.jks.web." + store)
+        Stream<String> tls = Stream.of("web.keystore", "caller.truststore")
+                .map(store -> "spring.ssl.bundle.jks." + store)
                 .flatMap(store -> Stream.of(
                         store + ".location=file:" + directory.resolve("web.p12"), store + ".password=password"));
         return applications.run(
@@ -104,7 +104,7 @@ final class MixedFleetTest {
                 .containsEntry("management.port", moved.getEnvironment().getRequiredProperty("local.management.port"));
 
         HttpClient http = HttpClient.newBuilder()
-                .sslContext(moved.getBean(SslBundles.class).getBundle("web").createSslContext())
+                .sslContext(moved.getBean(SslBundles.class).getBundle("caller").createSslContext())
                 .build();
         RestClient rest = moved.getBean(RestClient.Builder.class)
                 .requestFactory(new JdkClientHttpRequestFactory(http))
