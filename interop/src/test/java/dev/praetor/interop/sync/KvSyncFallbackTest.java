@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.praetor.interop.agent.DefaultDenyAgents;
+import dev.praetor.interop.agent.ExternalProgram.Result;
 import dev.praetor.interop.agent.RealConsul;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +34,7 @@ final class KvSyncFallbackTest {
     void usesATransactionWithConsul() throws IOException {
         try (TestAgent consul = DefaultDenyAgents.server(RealConsul.require(), directory)) {
             assertSyncsInOneTransaction(SyncFixture.of(consul, directory));
+            assertFillsAnEmptyPrefixOfABusyStore(SyncFixture.of(consul, directory));
         }
     }
 
@@ -51,8 +56,14 @@ final class KvSyncFallbackTest {
 
             shop.file("changed", "3");
             beforeTransaction.set(() -> shop.put("same", "raced"));
-            assertThat(shop.sync("-yes", "-exclude=many", "-exclude=large").output()).contains("nothing was written", "P/same");
+            assertThat(shop.sync("-yes", "-exclude=many", "-exclude=large").output())
+                    .contains("nothing was written", "P/same");
             assertThat(shop.value("changed")).isEqualTo("2");
+
+            beforeTransaction.set(() -> {});
+            SyncFixture empty = new SyncFixture(
+                    agent, shop.address(), shop.token(), Files.createDirectory(directory.resolve("empty")), "empty/");
+            assertFillsAnEmptyPrefixOfABusyStore(empty);
         } finally {
             proxy.stop(0);
         }
@@ -73,12 +84,31 @@ final class KvSyncFallbackTest {
                     + "token=" + DefaultDenyAgents.ROOT;
             HttpResponse<String> response =
                     exchange.getRequestMethod().equals("GET") ? agent.get(target) : agent.put(target, body);
-            response.headers()
+            HttpResponse<String> indexed = response;
+            if (response.statusCode() == 404 && path.startsWith("/v1/kv/")) {
+                // As in Consul, a prefix without keys has the index of the whole store, which has just been written to.
+                agent.put(
+                        "/v1/kv/busy" + DefaultDenyAgents.AS_ROOT,
+                        UUID.randomUUID().toString());
+                indexed = agent.get("/v1/kv/busy" + DefaultDenyAgents.AS_ROOT);
+            }
+            indexed.headers()
                     .firstValue("X-Consul-Index")
                     .ifPresent(index -> exchange.getResponseHeaders().set("X-Consul-Index", index));
             exchange.sendResponseHeaders(response.statusCode(), 0);
             exchange.getResponseBody().write(response.body().getBytes(UTF_8));
         }
+    }
+
+    /** Consul's index for a prefix without keys rises with every write to the store. */
+    private static void assertFillsAnEmptyPrefixOfABusyStore(SyncFixture shop) throws IOException {
+        shop.file("a", "1");
+        CompletableFuture<Result> sync = CompletableFuture.supplyAsync(() -> shop.sync("-yes"));
+        for (int number = 0; !sync.isDone(); number++) {
+            shop.request("/v1/kv/elsewhere", "v" + number);
+        }
+        sync.join().assertSuccess();
+        assertThat(shop.value("a")).isEqualTo("1");
     }
 
     private static void assertSyncsInOneTransaction(SyncFixture shop) throws IOException {

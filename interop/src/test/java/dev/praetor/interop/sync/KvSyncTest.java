@@ -167,6 +167,28 @@ final class KvSyncTest {
     }
 
     @Test
+    void doesNotPruneForAnAnonymousCallerWhoMayMissKeys() throws IOException {
+        shop.put("old", "1");
+        shop.put("private/a", "1");
+        shop.file("new", "1");
+        shop.request("/v1/acl/policy", """
+            {"Name": "partial", "Rules":
+             "key_prefix \\"%s\\" { policy = \\"write\\" } key_prefix \\"%1$sprivate/\\" { policy = \\"deny\\" }"}
+            """.formatted(shop.prefix()));
+        String anonymous = "/v1/acl/token/00000000-0000-0000-0000-000000000002";
+        shop.request(anonymous, "{\"Policies\": [{\"Name\": \"partial\"}]}");
+        try {
+            for (String token : List.of("", "anonymous")) {
+                assertThat(shop.withToken(token).failedSync("-prune")).contains("ACLs may hide keys under \"P/\"");
+            }
+            shop.withToken("").sync("-yes").assertSuccess();
+            assertThat(shop.names()).containsExactly("new", "old", "private/a");
+        } finally {
+            shop.request(anonymous, "{}");
+        }
+    }
+
+    @Test
     void prunesOnlyWhatCouldBeAFile() throws IOException {
         for (String name :
                 List.of("", ".lock", "README.txt", "docs/a.txt", "drafts/a", "empty/", "old", "x/drafts/a")) {

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.DefaultDenyAgents;
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram.Result;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,6 +157,39 @@ final class KvSyncWaitTest {
     }
 
     @Test
+    void saysWhatAnInterruptedWaitLeavesBehind(@TempDir Path scratch) throws IOException, InterruptedException {
+        follow("shop-1");
+        Path output = scratch.resolve("output");
+        ProcessBuilder builder = new ProcessBuilder(
+                        Executable.path(),
+                        "kv",
+                        "sync",
+                        "-yes",
+                        "-wait=10m",
+                        "-rollback",
+                        "-format=json",
+                        shop.directory().toString(),
+                        shop.prefix())
+                .redirectOutput(output.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().putAll(Map.of("CONSUL_HTTP_ADDR", shop.address(), "CONSUL_HTTP_TOKEN", shop.token()));
+        Process command = builder.start();
+        try {
+            // Only the wait sends the index parameter, and its first query returns at once.
+            await().until(() -> agent.log()
+                    .lines()
+                    .anyMatch(line -> line.contains("config-reports?index=") && line.contains("prefix=" + node())));
+            command.destroy();
+            assertThat(command.waitFor()).isEqualTo(143);
+        } finally {
+            command.destroyForcibly();
+        }
+        assertThat(Files.readString(output))
+                .contains("\"AppliedIndex\": " + shop.index(), "the wait was interrupted", "-cas=" + shop.index());
+        assertThat(shop.value("pool")).isEqualTo("-1");
+    }
+
+    @Test
     void keepsALaterWrite() {
         follow("shop-1");
         Result result = sync(
@@ -167,6 +203,18 @@ final class KvSyncWaitTest {
         assertThat(result.status()).isEqualTo(1);
         assertThat(result.output()).contains("the rollback failed", "\"P/hotfix\" changed at index");
         assertThat(shop.value("pool")).isEqualTo("-1");
+    }
+
+    @Test
+    void rejectsAChangeThatItsRollbackWouldMakePermanent() {
+        shop.put("maintenance?ttl=1h", "on");
+        assertThat(shop.failedSync("-prune", "-wait=1m", "-rollback")).contains("\"P/maintenance\" has a TTL");
+        shop.put("pool?ttl=1h", "20");
+        assertThat(shop.failedSync("-wait=1m", "-rollback")).contains("\"P/pool\" has a TTL");
+
+        shop.sync("-yes", "-wait=1m", "-rollback", "-exclude=pool").assertSuccess();
+        shop.sync("-yes", "-prune").assertSuccess();
+        assertThat(shop.names()).containsExactly("new", "pool");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Arrays;
  *
  * @param prefix empty, or ends with a slash
  * @param checked whether the request fails if a key under the prefix changed after {@code cas}
+ * @param rejectTtl whether the request fails if it would change a key that has a TTL, which no later sync could restore
  * @param message stored with the history records
  */
 @GoStruct("SyncRequest")
@@ -22,6 +23,7 @@ public record SyncRequest(
         SyncChanges changes,
         boolean checked,
         @Unsigned long cas,
+        boolean rejectTtl,
         String message,
         @Inline WriteRequest writeRequest)
         implements AddressedWrite {

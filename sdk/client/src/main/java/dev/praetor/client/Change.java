@@ -39,7 +39,7 @@ public record Change(
     /**
      * The origin of a write. Unknown parts are empty.
      *
-     * @param cause {@code request}, {@code ttl}, {@code session}, {@code rollback} or {@code cluster}
+     * @param cause {@code request}, {@code ttl}, {@code session}, {@code rollback}, {@code sync} or {@code cluster}
      * @param accessorId the accessor ID of the ACL token
      * @param description the description of the token; requires {@code acl:read}
      * @param address the address of the HTTP client; requires {@code acl:read}

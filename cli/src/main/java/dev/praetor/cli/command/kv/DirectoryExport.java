@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,8 @@ final class DirectoryExport {
      * @param skipped a message for each other key
      */
     record Result(int exported, List<String> skipped) {}
+
+    private static final String SAME_NAME = "this file system does not distinguish its name from another key's";
 
     private DirectoryExport() {}
 
@@ -99,11 +102,14 @@ final class DirectoryExport {
                             && root.getFileSystem().getSeparator().equals("\\"))) {
                 return "it is not a valid file name on this system";
             }
+            Path directory = KeyFiles.isFolder(name) ? path : Objects.requireNonNull(path.getParent());
+            // A file system that ignores case would put the keys of "db/" and "DB/" into one directory.
+            if (!Files.createDirectories(directory).toRealPath().equals(directory)) {
+                return SAME_NAME;
+            }
             if (KeyFiles.isFolder(name)) {
-                Files.createDirectories(path);
                 return null;
             }
-            Files.createDirectories(path.getParent());
             try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
                 out.write(value);
             }
@@ -111,7 +117,7 @@ final class DirectoryExport {
         } catch (InvalidPathException e) {
             return "it is not a valid file name on this system";
         } catch (FileAlreadyExistsException e) {
-            return "this file system does not tell its name from another key's";
+            return SAME_NAME;
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.AclFiltering.Listing;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
@@ -88,7 +89,7 @@ public final class KvSyncCommand implements Command {
         output.plan(stored, plan);
         @Unsigned
         long since = cas.isGiven() && Long.compareUnsigned(cas.get(), stored.index()) < 0 ? cas.get() : stored.index();
-        SyncWriter writer = new SyncWriter(client, requests, stored, changes);
+        SyncWriter writer = new SyncWriter(client, requests, stored, changes, rollback.get());
         int code = detailedExitCode.get() && !changes.isEmpty() ? HAS_CHANGES : 0;
         if (!yes.get() || changes.isEmpty()) {
             if (yes.get() && since != stored.index()) {
@@ -106,12 +107,7 @@ public final class KvSyncCommand implements Command {
         Rollout rollout = watcher.begin(changes, terminal);
         @Unsigned long written = writer.apply(since, message.get(), terminal);
         output.applied(changes.size(), written);
-        try {
-            watcher.await(rollout, written, wait.get());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClientException("the wait was interrupted, and the change stays in place");
-        }
+        await(watcher, rollout, written, output);
         output.instances(rollout.verdicts());
         if (!rollout.hasFailed()) {
             return code;
@@ -120,17 +116,45 @@ public final class KvSyncCommand implements Command {
         return 1;
     }
 
+    /** A signal ends the process as usual, for example when a CI job is canceled, but first says what it leaves behind. */
+    private void await(ReportWatcher watcher, Rollout rollout, @Unsigned long written, SyncOutput output)
+            throws ClientException {
+        String interrupted =
+                "the wait was interrupted, and the change stays in place. " + undoAdvice(watcher.prefix(), written);
+        Thread notice = Thread.ofPlatform().name("sync-interrupted").unstarted(() -> {
+            output.failed(interrupted);
+            output.finish();
+        });
+        try {
+            Runtime.getRuntime().addShutdownHook(notice);
+            try {
+                watcher.await(rollout, written, wait.get());
+            } finally {
+                Runtime.getRuntime().removeShutdownHook(notice);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClientException(interrupted);
+        }
+    }
+
+    private static String undoAdvice(String prefix, @Unsigned long written) {
+        return "To undo it, run: praetor rollback " + (prefix.isEmpty() ? "-all" : "-prefix=" + GoQuote.quote(prefix))
+                + " -to=" + (written - 1) + " -cas=" + written + " -yes";
+    }
+
     /** Returns the index of the rollback, or throws if the change stays in place. */
     private @Unsigned long undo(SyncWriter writer, String prefix, @Unsigned long written) throws ClientException {
         if (!rollback.get()) {
-            throw new ClientException("not every instance applied the change, which stays in place. To undo it, run:"
-                    + " praetor rollback " + (prefix.isEmpty() ? "-all" : "-prefix=" + GoQuote.quote(prefix)) + " -to="
-                    + (written - 1) + " -cas=" + written + " -yes");
+            throw new ClientException(
+                    "not every instance applied the change, which stays in place. " + undoAdvice(prefix, written));
         }
         try {
             return writer.undo(written);
         } catch (ClientException e) {
-            throw new ClientException("the rollback failed: " + e.getMessage());
+            // After a conflict, the later write may be a fix.
+            throw new ClientException("the rollback failed: " + e.getMessage()
+                    + (e.status() == 409 ? "" : "\nThe change may still be in place. " + undoAdvice(prefix, written)));
         }
     }
 
@@ -167,8 +191,10 @@ public final class KvSyncCommand implements Command {
     private StoredKeys read(ConsulClient client, String prefix, Terminal terminal) throws ClientException {
         StoredKeys stored = StoredKeys.read(
                 client, prefix, key -> requests.inDatacenter("/v1/kv/" + key).with("consistent", ""));
-        if (prune.get() && stored.isIncomplete()) {
-            throw new ClientException("ACLs hide keys under " + GoQuote.quote(prefix)
+        // An agent does not tell an anonymous caller whether it hid keys, so a possibility is enough.
+        if (prune.get() && stored.filtering() != AclFiltering.NONE) {
+            throw new ClientException((stored.isIncomplete() ? "ACLs hide" : "no ACL token was given and ACLs may hide")
+                    + " keys under " + GoQuote.quote(prefix)
                     + ", so -prune cannot delete them. Use a token with key:write on the whole prefix");
         }
         stored.filtering().report(Listing.KEYS, terminal);

@@ -87,6 +87,8 @@ final class SyncOutput {
 
     void finish() {
         format.printJson(json, terminal);
+        terminal.out().flush();
+        terminal.error().flush();
     }
 
     private void println(String line) {

@@ -39,8 +39,11 @@ record SyncTransaction(ConsulClient client, ScopedRequests requests, StoredKeys 
         if (changes.size() > MAX_OPERATIONS) {
             throw new ClientException(CAUSE + " of " + MAX_OPERATIONS + " keys, but it has " + changes.size());
         }
-        @Unsigned long index = prefixIndex();
-        if (Long.compareUnsigned(index, cas) > 0) {
+        AgentResponse listing = listPrefix();
+        @Unsigned long index = StoredKeys.indexOf(listing);
+        // For a prefix without keys, Consul returns the index of the whole store, which any write raises.
+        boolean stillEmpty = listing.status() == 404 && stored.entries().isEmpty() && cas == stored.index();
+        if (!stillEmpty && Long.compareUnsigned(index, cas) > 0) {
             throw new ClientException(
                     "nothing was written: the prefix changed at index " + index + ", after cas index " + cas);
         }
@@ -55,17 +58,17 @@ record SyncTransaction(ConsulClient client, ScopedRequests requests, StoredKeys 
         }
         requireApplied(response);
         try {
-            return prefixIndex();
+            return StoredKeys.indexOf(listPrefix());
         } catch (ClientException e) {
             throw new ClientException("the changes were written, but their index is unknown: " + e.getMessage());
         }
     }
 
-    private @Unsigned long prefixIndex() throws ClientException {
-        return StoredKeys.indexOf(client.get(requests.inDatacenter("/v1/kv/" + stored.prefix())
+    private AgentResponse listPrefix() throws ClientException {
+        return client.get(requests.inDatacenter("/v1/kv/" + stored.prefix())
                 .with("keys", "")
                 .with("separator", "/")
-                .with("consistent", "")));
+                .with("consistent", ""));
     }
 
     private List<Object> operations() {
@@ -114,6 +117,10 @@ record SyncTransaction(ConsulClient client, ScopedRequests requests, StoredKeys 
                             .findFirst()
                             .orElse("the transaction failed"));
         }
-        response.requireSuccess();
+        try {
+            response.requireSuccess();
+        } catch (ClientException e) {
+            throw SyncWriter.withOutcome(e);
+        }
     }
 }

@@ -21,8 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies or undoes the plan of a sync, each in one write. */
-record SyncWriter(ConsulClient client, ScopedRequests requests, StoredKeys stored, List<KeyChange> changes) {
+/**
+ * Applies or undoes the plan of a sync, each in one write.
+ *
+ * @param undoable whether to reject a change to a key with a TTL, because {@link #undo} would make it permanent
+ */
+record SyncWriter(
+        ConsulClient client, ScopedRequests requests, StoredKeys stored, List<KeyChange> changes, boolean undoable) {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -81,6 +86,9 @@ record SyncWriter(ConsulClient client, ScopedRequests requests, StoredKeys store
                 .with("prefix", stored.prefix())
                 .with("cas", Long.toUnsignedString(cas))
                 .withIfSet("message", message);
+        if (undoable) {
+            target.with("reject-ttl", "");
+        }
         try {
             return client.put(target, JsonWriter.encode(body, SyncChangesCodec.INSTANCE));
         } catch (ClientException noResponse) {
@@ -95,8 +103,13 @@ record SyncWriter(ConsulClient client, ScopedRequests requests, StoredKeys store
         try {
             return response.decode(SyncResponseCodec.INSTANCE).index();
         } catch (ClientException e) {
-            throw e.status() >= 500 && e.status() != 507 ? unknownOutcome(e) : e;
+            throw withOutcome(e);
         }
+    }
+
+    /** Adds a note to an error response that does not prove that nothing was written. */
+    static ClientException withOutcome(ClientException error) {
+        return error.status() >= 500 && error.status() != 507 ? unknownOutcome(error) : error;
     }
 
     static ClientException unknownOutcome(ClientException cause) {

@@ -13,6 +13,7 @@ import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.journal.JournalView;
 import dev.praetor.server.journal.Selection;
+import dev.praetor.state.kv.Deadlines;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.kv.KeyReads.ChangedKey;
 import java.util.HashSet;
@@ -40,17 +41,29 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
         for (SyncEntry entry : request.changes().setOrEmpty()) {
             DirEntry current = KeyReads.get(view.state(), entry.key());
             if (current == null || !orEmpty(current.value()).equals(orEmpty(entry.value()))) {
+                checkTtl(current);
                 batch.charge(entry.key(), entry.value());
                 batch.add("set", entry.key(), current == null ? entry.flags() : current.flags(), entry.value());
             }
         }
         for (Bytes key : request.changes().deleteOrEmpty()) {
-            if (KeyReads.get(view.state(), key) != null) {
+            DirEntry current = KeyReads.get(view.state(), key);
+            if (current != null) {
+                checkTtl(current);
                 batch.charge(key, null);
                 batch.add("delete", key, 0, null);
             }
         }
         return batch.toPlan(view.index());
+    }
+
+    private void checkTtl(@Nullable DirEntry current) {
+        if (request.rejectTtl() && current != null && Deadlines.of(view.state(), current) != null) {
+            throw HistoryException.conflict(
+                    OUTCOME + ": key " + GoQuote.quote(current.key().utf8())
+                            + " has a TTL, which a rollback could not restore. Leave the key out, or wait until it"
+                            + " expires");
+        }
     }
 
     private static Bytes orEmpty(@Nullable Bytes value) {

@@ -77,7 +77,8 @@ class SyncTest {
                 new SyncChanges(set, Stream.of(delete).map(Bytes::of).toList());
         return follower.start(
                 KvMethods.SYNC,
-                new SyncRequest("", Bytes.of("shop"), changes, cas != UNCHECKED, cas, message, TestServer.NO_TOKEN));
+                new SyncRequest(
+                        "", Bytes.of("shop"), changes, cas != UNCHECKED, cas, false, message, TestServer.NO_TOKEN));
     }
 
     private void assertFails(long cas, List<SyncEntry> set, int status, String reason) {

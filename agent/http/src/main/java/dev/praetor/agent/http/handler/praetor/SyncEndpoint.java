@@ -35,7 +35,7 @@ record SyncEndpoint(Api api) implements Handler {
     static void register(Routes routes, Api api) {
         routes.put(SyncRequest.PATH, "Write and delete many keys atomically")
                 .requiredQuery("prefix=PREFIX")
-                .query(DATACENTER, "cas=INDEX message=TEXT")
+                .query(DATACENTER, "cas=INDEX reject-ttl message=TEXT")
                 .body(SyncChanges.class)
                 .returns(SyncResponse.class)
                 .bodyLimit(MAX_BODY_BYTES)
@@ -58,6 +58,7 @@ record SyncEndpoint(Api api) implements Handler {
                 changes(request),
                 parameters.has("cas"),
                 HistoryParameters.cas(parameters),
+                parameters.has("reject-ttl"),
                 parameters.text("message"),
                 WriteRequest.reportingIndex(common.token(request)));
         return api.praetorRouter()
