@@ -33,6 +33,9 @@ public record SyncRequest(
     /** Small, because every history record of the sync repeats the message. */
     public static final int MAX_MESSAGE_BYTES = 256;
 
+    /** Keeps every key that a sync creates short enough for the URL of a read or delete. */
+    public static final int MAX_KEY_BYTES = 64 * 1024;
+
     /** Returns a prefix that ends with a slash, so that {@code shop} does not select {@code shop-dev/}. */
     public static Bytes directory(Bytes prefix) {
         if (prefix.isEmpty() || prefix.at(prefix.length() - 1) == '/') {

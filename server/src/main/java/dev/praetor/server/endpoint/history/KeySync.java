@@ -86,6 +86,10 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
         if (key.isEmpty()) {
             throw HistoryException.invalid("Missing key name");
         }
+        if (key.length() > SyncRequest.MAX_KEY_BYTES) {
+            throw HistoryException.invalid("Invalid key: its name has " + key.length() + " bytes, and the limit is "
+                    + SyncRequest.MAX_KEY_BYTES);
+        }
         if (!keys.matches(key)) {
             throw HistoryException.invalid(
                     "Invalid key " + GoQuote.quote(key.utf8()) + ": it must start with the prefix "

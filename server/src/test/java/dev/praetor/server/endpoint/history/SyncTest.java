@@ -153,6 +153,7 @@ class SyncTest {
         SyncEntry valid = entry("shop/a", "1");
         assertFails(UNCHECKED, List.of(valid, entry("shop-dev/a", "1")), 400, "must start with the prefix \"shop/\"");
         assertFails(UNCHECKED, List.of(valid, valid), 400, "listed twice");
+        assertFails(UNCHECKED, List.of(valid, entry("shop/" + "k".repeat(65_532), "1")), 400, "65537 bytes");
         assertFails(UNCHECKED, List.of(valid, entry("shop/b", "x".repeat(BatchLimits.MAX_BYTES))), 413, "8388608");
         assertThat(sync(UNCHECKED, "é".repeat(129), List.of(valid)).error()).contains("258 bytes");
         assertThat(find("shop/a")).isNull();
