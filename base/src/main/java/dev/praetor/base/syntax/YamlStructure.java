@@ -28,6 +28,9 @@ final class YamlStructure {
     /** The number of nodes that all aliases of a value may stand for. */
     static final int MAX_ALIASED_NODES = 1_000_000;
 
+    /** A {@code %TAG} directive can add a long prefix to every tag, and each node gets its own copy. */
+    static final int MAX_TAG_LENGTH = 200;
+
     private static final String MERGE = "plain <<";
 
     /** Unquoted text that may be a number, boolean, null or merge key, and then differs from the same text in quotes. */
@@ -57,6 +60,9 @@ final class YamlStructure {
     /** Returns the reason why the event is an error, or {@code null}. */
     @Nullable
     String accept(Event event) {
+        if (tag(event).length() > MAX_TAG_LENGTH) {
+            return "this tag is longer than " + MAX_TAG_LENGTH + " characters";
+        }
         return switch (event) {
             case DocumentStartEvent start -> {
                 anchors = new HashMap<>();
@@ -76,6 +82,14 @@ final class YamlStructure {
             }
             case CollectionEndEvent end -> add(open.pop(), event);
             default -> null;
+        };
+    }
+
+    private static String tag(Event event) {
+        return switch (event) {
+            case ScalarEvent scalar -> scalar.getTag().orElse("");
+            case CollectionStartEvent start -> start.getTag().orElse("");
+            default -> "";
         };
     }
 

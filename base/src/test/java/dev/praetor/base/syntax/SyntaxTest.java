@@ -116,6 +116,16 @@ final class SyntaxTest {
     }
 
     @Test
+    void limitsTagsThatADirectiveExpands() {
+        for (String node : List.of("!a!b key: 1", "!a!b [1]")) {
+            assertThat(check("a.yml", "%TAG !a! " + "x".repeat(199) + "\n---\n" + node))
+                    .isEqualTo("valid");
+            assertThat(check("a.yml", "%TAG !a! " + "x".repeat(200) + "\n---\n" + node))
+                    .isEqualTo("3:1 this tag is longer than 200 characters");
+        }
+    }
+
+    @Test
     void mutatedDocumentsGetAPositionAndNeverAQuotation() {
         Map<String, String> samples = new TreeMap<>(Map.of(
                 "a.yml", "%YAML 1.1\n---\nS: &S\n  - \"S\\n\"\n  - {S: !!str S, b: 'S'}\nb: *S\nc: |\n  S\n",
