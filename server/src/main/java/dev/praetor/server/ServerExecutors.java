@@ -12,9 +12,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of a server running inside an agent: two for watches, two for long reads and one for leader tasks, all
- * daemons. Timers are shared with the agent. After closing, watch and leader tasks are discarded, because in-flight
- * responses can still submit them. Long reads are rejected so that the caller gets an error.
+ * The threads of a server running inside an agent: two for watches, two for long reads, and one each for syntax checks
+ * and leader tasks, all daemons. Timers are shared with the agent. After closing, long reads are rejected so that the
+ * caller gets an error. Other tasks are discarded, because in-flight responses can still submit them.
  */
 final class ServerExecutors implements AutoCloseable {
 
@@ -32,6 +32,8 @@ final class ServerExecutors implements AutoCloseable {
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_QUEUED_READS),
             Thread.ofPlatform().daemon().name("read-", 0).factory());
+    private final ExecutorService syntax =
+            ignoringLateTasks(1, Thread.ofPlatform().daemon().name("syntax").factory());
     private final ExecutorService leader =
             ignoringLateTasks(1, Thread.ofPlatform().daemon().name("leader").factory());
 
@@ -41,6 +43,10 @@ final class ServerExecutors implements AutoCloseable {
 
     Executor forReads() {
         return Tasks.guarded("reads", reads);
+    }
+
+    Executor forSyntax() {
+        return Tasks.guarded("syntax", syntax);
     }
 
     Executor forLeader() {
@@ -61,7 +67,7 @@ final class ServerExecutors implements AutoCloseable {
     /** Lets submitted tasks finish, since they respond to clients, and interrupts them after a timeout. */
     @Override
     public void close() {
-        List<ExecutorService> all = List.of(leader, reads, watch);
+        List<ExecutorService> all = List.of(leader, syntax, reads, watch);
         all.forEach(ExecutorService::shutdown);
         long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
         try {

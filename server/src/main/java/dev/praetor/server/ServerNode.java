@@ -228,6 +228,7 @@ public final class ServerNode implements AutoCloseable {
                 timers,
                 threads.forWatches(),
                 threads.forReads(),
+                threads.forSyntax(),
                 threads.forLeader(),
                 new Random(),
                 pools,

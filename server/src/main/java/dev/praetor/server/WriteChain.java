@@ -75,7 +75,7 @@ record WriteChain(
         Consensus barrier = relay == null ? phase : relay.consensus(phase);
         FlapDamper damper = new FlapDamper(barrier, schema, clock, tools.timers(), tools.watchExecutor());
         StoreQuota quota = new StoreQuota(damper, schema, tools.pools().lan(), settings.nodeName(), clock);
-        KeyRuleGate rules = new KeyRuleGate(damper, prefixes, quota);
+        KeyRuleGate rules = new KeyRuleGate(damper, prefixes, quota, tools.syntaxExecutor());
         CheckedConsensus checked = new CheckedConsensus(damper, rules, tools.watchExecutor());
         return new WriteChain(checked, quota, damper, phase, features);
     }

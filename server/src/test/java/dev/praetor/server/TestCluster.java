@@ -55,6 +55,9 @@ public final class TestCluster implements AutoCloseable {
     private final Map<String, StateMachine> machines = new HashMap<>();
     private final Map<String, List<Runnable>> delayed = new HashMap<>();
 
+    private final List<Runnable> syntaxChecks = new ArrayList<>();
+    private boolean syntaxPaused;
+
     final RunToCompletion executor = new RunToCompletion();
     private final List<TestServer> servers = new ArrayList<>();
     private final FakeCalls calls = new FakeCalls(
@@ -108,6 +111,19 @@ public final class TestCluster implements AutoCloseable {
 
     public void resume(int number) {
         delayed.remove(id(number)).forEach(executor::execute);
+    }
+
+    /** Keeps every member's thread for syntax checks busy, or frees it. */
+    public void pauseSyntaxChecks(boolean paused) {
+        syntaxPaused = paused;
+        while (!paused && !syntaxChecks.isEmpty()) {
+            executor.execute(syntaxChecks.removeFirst());
+        }
+    }
+
+    void checkSyntax(Runnable task) {
+        syntaxChecks.add(task);
+        pauseSyntaxChecks(syntaxPaused);
     }
 
     /** Makes a member accept RPCs without ever responding. */

@@ -90,6 +90,7 @@ public final class TestServer implements AutoCloseable {
                         timers,
                         executor,
                         executor,
+                        cluster::checkSyntax,
                         executor,
                         new Random(1),
                         cluster.gossip.join(settings(id)),

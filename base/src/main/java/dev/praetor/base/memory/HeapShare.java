@@ -40,6 +40,7 @@ public enum HeapShare {
     RAFT_PIPELINE(Kind.RESERVED, 32, 3, 16, "Raft entries in flight to one follower"),
     RAFT_LOG_CACHE(Kind.RESERVED, 32, "Raft entries that have not been applied"),
     WAITING_WRITES(Kind.RESERVED, 16, 0, 64, "writes that wait for a conflicting write"),
+    SYNTAX_CHECKS(Kind.RESERVED, 64, 0, 16, "writes that wait for a syntax check"),
     HELD_REPORTS(Kind.RESERVED, 64, "check reports that flap damping holds back"),
     PENDING_XDS_NAMES(Kind.RESERVED, 32, "xDS subscriptions of streams that are not authorized yet"),
 

@@ -155,6 +155,7 @@ final class TwoClusters implements AutoCloseable {
                         executor,
                         executor,
                         executor,
+                        executor,
                         new Random(1),
                         pools,
                         new BesideConsul(),

@@ -143,6 +143,7 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
                 time.timers(),
                 threads("watch", WATCH_THREADS),
                 threads("read", READ_THREADS),
+                threads("syntax", 1),
                 threads("leader", 1),
                 new Random(),
                 pools,

@@ -2,29 +2,48 @@ package dev.praetor.server.admission;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.syntax.Syntax;
-import dev.praetor.base.syntax.SyntaxError;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.kv.DirEntry;
-import dev.praetor.model.kv.KeyRule;
 import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.KeyReads;
+import dev.praetor.state.table.HeapSize;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Rejects a client's command that breaks one of the {@link KeyRules}. Only commands that store a value are checked, so
  * deletes and restores always pass. Thread-safe.
- *
- * @param quota receives the commands that pass
  */
-public record KeyRuleGate(Consensus raft, PrefixLedger ledger, StoreQuota quota) {
+public final class KeyRuleGate {
+
+    /** The memory of a waiting write besides its request. */
+    private static final int WRITE_BYTES = 2_048;
+
+    private final Consensus raft;
+    private final PrefixLedger ledger;
+    private final StoreQuota quota;
+    private final SyntaxQueue syntax;
+
+    /**
+     * @param quota receives the commands that pass
+     * @param parser the thread for syntax checks
+     */
+    public KeyRuleGate(Consensus raft, PrefixLedger ledger, StoreQuota quota, Executor parser) {
+        this.raft = raft;
+        this.ledger = ledger;
+        this.quota = quota;
+        syntax = new SyntaxQueue(parser, HeapShare.SYNTAX_CHECKS.bytes());
+    }
 
     /** @param byLeader whether a leader task sent the command, and not a client */
     Reply<Submission> admit(Command command, long expectedTerm, boolean byLeader) {
@@ -33,24 +52,33 @@ public record KeyRuleGate(Consensus raft, PrefixLedger ledger, StoreQuota quota)
             return quota.admit(command, expectedTerm, byLeader);
         }
         KeyWrites writes = KeyWrites.of(command.request());
+        List<DirEntry> unchecked = new ArrayList<>();
         boolean limited = false;
         for (TxnKVOp operation : writes.operations()) {
-            DirEntry entry = operation.dirEnt();
-            List<KeyRule> covering = KeyWrites.stores(operation) ? rules.covering(entry.key()) : List.of();
-            if (covering.isEmpty()) {
-                continue;
+            if (KeyWrites.stores(operation)) {
+                DirEntry entry = operation.dirEnt();
+                limited |= !rules.limiting(entry.key()).isEmpty();
+                if (rules.validates(entry.key()) && needsCheck(entry)) {
+                    unchecked.add(entry);
+                }
             }
-            SyntaxError error = rules.validates(entry.key()) ? check(entry) : null;
-            if (error != null) {
-                return Reply.of(new Submission.NotAccepted(
-                        ErrorCode.INVALID_VALUE,
-                        "Invalid value for key " + quote(entry.key()) + ": " + error.message()));
-            }
-            limited |= covering.stream().anyMatch(rule -> rule.maxBytes() > 0);
         }
-        if (!limited) {
-            return quota.admit(command, expectedTerm, false);
+        Supplier<Reply<Submission>> next = limited
+                ? () -> admitWithinLimits(command, expectedTerm, writes)
+                : () -> quota.admit(command, expectedTerm, false);
+        if (unchecked.isEmpty()) {
+            return next.get();
         }
+        Bytes prefix = rules.covering(unchecked.getFirst().key()).getLast().prefix();
+        return syntax.check(prefix, unchecked, WRITE_BYTES + HeapSize.of(command.request()))
+                .then(result -> switch (result) {
+                    case SyntaxQueue.Valid valid -> next.get();
+                    case SyntaxQueue.Invalid invalid -> reject(invalid);
+                    case SyntaxQueue.Busy busy -> reject(prefix, busy);
+                });
+    }
+
+    private Reply<Submission> admitWithinLimits(Command command, long expectedTerm, KeyWrites writes) {
         return switch (ledger.claim(writes, raft::snapshot)) {
             case PrefixLedger.Full full -> reject(full);
             case PrefixLedger.Claim claim -> {
@@ -65,12 +93,27 @@ public record KeyRuleGate(Consensus raft, PrefixLedger ledger, StoreQuota quota)
     }
 
     /** An unchanged value passes, so that a key that predates its rule can still be locked and released. */
-    private @Nullable SyntaxError check(DirEntry entry) {
-        Bytes value = KeyWrites.value(entry);
+    private boolean needsCheck(DirEntry entry) {
+        if (Syntax.of(entry.key().utf8()) == null) {
+            return false;
+        }
         DirEntry stored = KeyReads.get(raft.snapshot(), entry.key());
-        return stored != null && KeyWrites.value(stored).equals(value)
-                ? null
-                : Syntax.check(entry.key().utf8(), value.array());
+        return stored == null || !KeyWrites.value(stored).equals(KeyWrites.value(entry));
+    }
+
+    private static Reply<Submission> reject(SyntaxQueue.Invalid invalid) {
+        return Reply.of(new Submission.NotAccepted(
+                ErrorCode.INVALID_VALUE,
+                "Invalid value for key " + quote(invalid.key()) + ": "
+                        + invalid.error().message()));
+    }
+
+    private static Reply<Submission> reject(Bytes prefix, SyntaxQueue.Busy busy) {
+        return Reply.of(new Submission.NotAccepted(
+                ErrorCode.RATE_LIMITED,
+                "RPC rate limit exceeded: the writes under " + quote(prefix)
+                        + " that wait for a syntax check exceed the limit of " + busy.limit()
+                        + " bytes; try again later"));
     }
 
     /** Starts like the store's own error, so that agents of earlier releases also respond with 507. */

@@ -41,7 +41,7 @@ public final class PrefixLedger {
 
     private volatile KeyRules rules = KeyRules.NONE;
 
-    /** Lets commits skip the lock while no prefix has a limit. */
+    /** Lets commits skip their changes while no prefix has a limit. */
     private volatile boolean counting;
 
     @GuardedBy("this")
@@ -88,7 +88,8 @@ public final class PrefixLedger {
                 .filter(rule -> rule.maxBytes() > 0)
                 .map(KeyRule::prefix)
                 .toList();
-        // Set before the state is read, so that every later commit waits for this lock.
+        // Set before the state is read, so that every later commit under a limit waits for this lock.
+        rules = new KeyRules(changed);
         counting = !limited.isEmpty();
         Map<Bytes, Account> previous = Map.copyOf(accounts);
         accounts.clear();
@@ -96,7 +97,6 @@ public final class PrefixLedger {
             Account known = previous.get(prefix);
             accounts.put(prefix, known == null ? open(prefix, state) : known);
         }
-        rules = new KeyRules(changed);
     }
 
     private static Account open(Bytes prefix, Supplier<StateSnapshot> state) {
@@ -120,10 +120,14 @@ public final class PrefixLedger {
         accounts.forEach((prefix, account) -> scan(prefix, account, state));
     }
 
-    /** A commit listener's method. */
+    /** A commit listener's method. Takes the lock only for keys under a limit. */
     public void committed(StateSnapshot state, ChangeSet changes) {
         if (counting) {
-            changes.forEach(KeyTables.KEYS, change -> count(change, state.index()));
+            changes.forEach(KeyTables.KEYS, change -> {
+                if (!rules.limiting(change.row().key()).isEmpty()) {
+                    count(change, state.index());
+                }
+            });
         }
     }
 

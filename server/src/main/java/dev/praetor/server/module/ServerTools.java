@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param watchExecutor evaluates watches and runs held RPCs; a few threads
  * @param readExecutor builds large read results; bounded, and rejects tasks when full
+ * @param syntaxExecutor checks the syntax of written values; one thread
  * @param leaderExecutor runs leader tasks, one at a time
  * @param random the source of jitter; must be thread-safe
  * @param pools the gossip pools
@@ -30,6 +31,7 @@ public record ServerTools(
         Timers timers,
         Executor watchExecutor,
         Executor readExecutor,
+        Executor syntaxExecutor,
         Executor leaderExecutor,
         RandomGenerator random,
         Pools pools,

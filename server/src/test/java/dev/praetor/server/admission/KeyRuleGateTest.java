@@ -114,6 +114,23 @@ class KeyRuleGateTest {
     }
 
     @Test
+    void onlyWritesThatNeedASyntaxCheckWaitForIt() {
+        configure(rule("shop/", true, LIMIT));
+        set("shop/same.json", "{}").value();
+        cluster.servers.pauseSyntaxChecks(true);
+        Call<Boolean> valid = set("shop/b.json", "{}");
+        Call<Boolean> invalid = set("shop/a.json", "{");
+
+        commit(op("set", "vault/a.json", "{"), op("set", "shop/a", "{"), op("set", "shop/same.json", "{}"));
+        cluster.register(ROOT, "'Check': {'CheckID': 'c'}").value();
+        assertThat(List.of(valid, invalid)).noneMatch(Call::isDone);
+
+        cluster.servers.pauseSyntaxChecks(false);
+        valid.value();
+        assertThat(invalid.error()).startsWith(INVALID);
+    }
+
+    @Test
     void longestPrefixDecidesValidationAndEveryLimitApplies() {
         configure(
                 rule("", true, 0), rule("t/", null, LIMIT), rule("t/raw/", false, 15_000), rule("t/b/", null, 1 << 20));
@@ -144,6 +161,29 @@ class KeyRuleGateTest {
         commit(op("delete-tree", "t/", ""), op("set", "t/a", LARGE), op("set", "t/b", LARGE));
         set("t/more", LARGE).value();
         cluster.key("delete-tree", "t/", "").value();
+        fill(3);
+    }
+
+    @Test
+    void keysThatExpireOrEndWithTheirSessionFreeTheirRoom() {
+        configure(rule("t/", null, LIMIT));
+        cluster.register(ROOT, "'Check': {'CheckID': 'c'}").value();
+        String session = cluster.start(
+                        SessionMethods.APPLY, ROOT, "'Op': 'create', 'Session': {'Node': 'n', 'Behavior': 'delete'}")
+                .value();
+        commit(op("lock", "t/locked", LARGE, session));
+        cluster.leader.call(
+                KvMethods.SET_EXPIRING,
+                new ExpiringKeyRequest(
+                        "", entry("t/ttl", LARGE), false, Duration.ofSeconds(10), new WriteRequest(ROOT)));
+        fill(1);
+        assertThat(set("t/1", LARGE).error()).contains(FULL);
+
+        cluster.start(SessionMethods.APPLY, ROOT, "'Op': 'destroy', 'Session': {'ID': '" + session + "'}")
+                .value();
+        fill(2);
+        assertThat(set("t/2", LARGE).error()).contains(FULL);
+        cluster.leader.advance(Duration.ofSeconds(15));
         fill(3);
     }
 

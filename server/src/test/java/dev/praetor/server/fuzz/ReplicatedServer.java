@@ -94,6 +94,7 @@ final class ReplicatedServer implements AutoCloseable {
                 executor,
                 executor,
                 executor,
+                executor,
                 new Random(1),
                 ServerTags.standalone(settings),
                 ServerRule.ALL,
