@@ -29,9 +29,9 @@ public final class Hcl {
         try {
             byte[] lines = boundedLines(text);
             if (isJson(lines)) {
-                new JsonParser(lines).parse();
+                new JsonParser(lines).check();
             } else {
-                new HclParser(lines, false).parse();
+                new HclParser(lines, false).check();
             }
             return null;
         } catch (HclException invalid) {

@@ -11,6 +11,7 @@ final class HclParser {
     private final HclScanner scanner;
     private final TokenReader tokens;
     private final boolean tolerant;
+    private boolean checking;
 
     /** Whether a key had no assignment or block, which Consul never tolerates. */
     private boolean valueMissing;
@@ -45,6 +46,18 @@ final class HclParser {
         return items;
     }
 
+    /** Like {@link #parse}, but keeps no tree, which can be sixty times as large as the text. */
+    void check() throws HclException {
+        checking = true;
+        parse();
+    }
+
+    private <T> void keep(List<T> nodes, T node) {
+        if (!checking) {
+            nodes.add(node);
+        }
+    }
+
     /** Parses items up to the end of the input or the closing brace. */
     private List<Node.Item> items(boolean inBraces) throws HclException {
         List<Node.Item> items = new ArrayList<>();
@@ -60,7 +73,7 @@ final class HclParser {
             if (item == null) {
                 return items;
             }
-            items.add(item);
+            keep(items, item);
             if (tokens.next().kind() != TokenKind.COMMA) {
                 tokens.pushBack();
             }
@@ -182,15 +195,15 @@ final class HclParser {
             }
             switch (token.kind()) {
                 case NUMBER, FLOAT, BOOL, STRING, HEREDOC -> {
-                    elements.add(new Node.Literal(token));
+                    keep(elements, new Node.Literal(token));
                     needsComma = true;
                 }
                 case COMMA -> needsComma = false;
                 case LBRACE -> {
-                    elements.add(element(token, "object"));
+                    keep(elements, element(token, "object"));
                     needsComma = true;
                 }
-                case LBRACK -> elements.add(element(token, "list"));
+                case LBRACK -> keep(elements, element(token, "list"));
                 case RBRACK -> {
                     tokens.leave();
                     return new Node.ListNode(open.position(), elements);

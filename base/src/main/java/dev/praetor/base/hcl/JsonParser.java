@@ -12,6 +12,7 @@ final class JsonParser {
 
     private final JsonScanner scanner;
     private final TokenReader tokens;
+    private boolean checking;
 
     JsonParser(byte[] text) {
         scanner = new JsonScanner(text);
@@ -44,6 +45,18 @@ final class JsonParser {
         return items;
     }
 
+    /** Like {@link #parse}, but keeps no tree, which can be sixty times as large as the text. */
+    void check() throws HclException {
+        checking = true;
+        parse();
+    }
+
+    private <T> void keep(List<T> nodes, T node) {
+        if (!checking) {
+            nodes.add(node);
+        }
+    }
+
     /** Allows extra braces and commas after the object. Anything else would be silently lost. */
     private void requireEnd() throws HclException {
         Token token = tokens.next();
@@ -65,7 +78,7 @@ final class JsonParser {
         Token token = tokens.next();
         while (token.kind() != TokenKind.RBRACE) {
             List<Token> keys = keys(token, open);
-            items.add(new Node.Item(keys, value(open)));
+            keep(items, new Node.Item(keys, value(open)));
             token = tokens.next();
             if (token.kind() == TokenKind.COMMA) {
                 token = tokens.next();
@@ -120,8 +133,8 @@ final class JsonParser {
         while (true) {
             Token token = tokens.next();
             switch (token.kind()) {
-                case NUMBER, FLOAT, BOOL, STRING -> elements.add(new Node.Literal(token));
-                case LBRACE -> elements.add(braces(token));
+                case NUMBER, FLOAT, BOOL, STRING -> keep(elements, new Node.Literal(token));
+                case LBRACE -> keep(elements, braces(token));
                 case LBRACK -> inner++;
                 case COMMA -> {}
                 case RBRACK -> {
