@@ -1,11 +1,13 @@
 package dev.praetor.spring;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -43,8 +45,10 @@ record Change(
         ConfigurableEnvironment before = forComparison(copy(environment, List.of()));
         ConfigurableEnvironment after = forComparison(copy(environment, imports));
         Set<String> candidates = new TreeSet<>();
-        addCandidates(before, candidates);
-        addCandidates(after, candidates);
+        PropertyNames edited = PropertyNames.of(
+                Stream.concat(edited(before, after), edited(after, before)).toList());
+        addCandidates(before, edited, candidates);
+        addCandidates(after, edited, candidates);
         SortedMap<String, Difference> differences = new TreeMap<>();
         for (String name : candidates) {
             Difference difference = new Difference(value(before, name), value(after, name));
@@ -71,16 +75,36 @@ record Change(
         return copy;
     }
 
-    private static void addCandidates(ConfigurableEnvironment environment, Set<String> names) {
+    /** Adds the names whose value may differ. Resolving every name would search all documents for each of them. */
+    private static void addCandidates(ConfigurableEnvironment environment, PropertyNames edited, Set<String> names) {
         for (PropertySource<?> source : environment.getPropertySources()) {
             if (source instanceof EnumerablePropertySource<?> listed) {
                 for (String name : listed.getPropertyNames()) {
-                    if (ImportedProperties.isImported(source)
+                    if ((ImportedProperties.isImported(source) && edited.includes(name))
                             || text(source, name).contains("${")) {
                         names.add(name);
                     }
                 }
             }
+        }
+    }
+
+    /** Returns the imported names that have another value, or none, in the same document of the other environment. */
+    private static Stream<String> edited(ConfigurableEnvironment environment, ConfigurableEnvironment other) {
+        return environment.getPropertySources().stream()
+                .filter(source -> ImportedProperties.isImported(source) && source instanceof EnumerablePropertySource)
+                .flatMap(source -> {
+                    PropertySource<?> counterpart = other.getPropertySources().get(source.getName());
+                    return Stream.of(((EnumerablePropertySource<?>) source).getPropertyNames())
+                            .filter(name -> !hasSameValue(source, counterpart, name));
+                });
+    }
+
+    private static boolean hasSameValue(PropertySource<?> source, @Nullable PropertySource<?> other, String name) {
+        try {
+            return other != null && Objects.equals(source.getProperty(name), other.getProperty(name));
+        } catch (RuntimeException unreadable) {
+            return false;
         }
     }
 

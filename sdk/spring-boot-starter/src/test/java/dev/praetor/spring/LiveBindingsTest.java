@@ -158,6 +158,17 @@ final class LiveBindingsTest {
     }
 
     @Test
+    void deletedKeyUncoversAnotherSpellingInAnUnchangedDocument() {
+        String general = "shop.Limit: 2";
+        String profile = "shop.limit: 5";
+        apply("application.yml", general, "application-default.yml", profile, "shop.Limit", "2");
+        assertThat(shop.getLimit()).isEqualTo(2);
+
+        apply("application.yml", general, "application-default.yml", profile);
+        assertThat(shop.getLimit()).isEqualTo(5);
+    }
+
+    @Test
     void readerNeverMissesAPropertyThatMovesBetweenDocuments() {
         apply("a.yml", "color: red");
         CompletableFuture<?> moves = CompletableFuture.runAsync(() -> {
