@@ -30,6 +30,7 @@ public final class FakeGossip {
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final List<PoolHub> hubs = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
+    private final Map<String, Integer> healthScores = new TreeMap<>();
     private long clock;
 
     /** Joins a server and returns its view of the pools. */
@@ -71,6 +72,11 @@ public final class FakeGossip {
 
     public void left(String name) {
         change(member(name), MemberStatus.LEFT, MemberEvent.Kind.LEFT);
+    }
+
+    /** Sets a member's own health score, which is above zero while its probes fail. */
+    public void healthScore(String name, int score) {
+        healthScores.put(name, score);
     }
 
     /** Reaps a member. */
@@ -220,7 +226,7 @@ public final class FakeGossip {
 
         @Override
         public Map<String, String> stats() {
-            return Map.of();
+            return Map.of("health_score", Integer.toString(healthScores.getOrDefault(name, 0)));
         }
 
         @Override

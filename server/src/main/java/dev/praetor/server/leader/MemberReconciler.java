@@ -75,6 +75,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private final Timers timers;
     private final Executor executor;
     private final Duration interval;
+    private final GossipIsolation isolation;
     /** The members being reconciled, by lower-case name. A true value requests another round afterwards. */
     private final Map<String, Boolean> inProgress = new HashMap<>();
 
@@ -130,6 +131,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         this.timers = timers;
         this.executor = executor;
         this.interval = interval;
+        this.isolation = new GossipIsolation(consensus, lan, timers, executor);
     }
 
     @Override
@@ -478,6 +480,11 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         }
         if (entry.isFailedIn(state)) {
             done.accept(true);
+            return;
+        }
+        Member member = find(entry.node());
+        if (member != null && isolation.postpones(member)) {
+            done.accept(false);
             return;
         }
         log("member failed, marking health critical", entry.node());

@@ -412,6 +412,12 @@ public final class Cluster implements Closeable {
         requireNetwork().blockConnections(from.address(), to.address());
     }
 
+    /** Drops the LAN gossip between two agents, in both directions. Raft and RPCs work. */
+    public void blockGossip(ServerProcess one, ServerProcess other) throws IOException {
+        requireNetwork().blockGossip(one.address(), other.address());
+        requireNetwork().blockGossip(other.address(), one.address());
+    }
+
     private Network requireNetwork() {
         if (network == null) {
             throw new IllegalStateException("these servers have no network that can be cut");

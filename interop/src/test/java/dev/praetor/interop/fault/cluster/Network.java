@@ -21,6 +21,7 @@ final class Network implements Closeable {
 
     private static final String ROUTER_ADDRESS = "10.77.255.254";
     private static final int SERVER_PORT = 8300;
+    private static final int GOSSIP_PORT = 8301;
 
     private final NamespaceHolder router;
     private final List<NamespaceHolder> holders = new ArrayList<>();
@@ -113,7 +114,7 @@ final class Network implements Closeable {
         return new NamespaceHost(
                 holder,
                 address,
-                Map.of("http", SERVER_PORT + 200, "server", SERVER_PORT, "serf_lan", 8301, "serf_wan", 8302),
+                Map.of("http", SERVER_PORT + 200, "server", SERVER_PORT, "serf_lan", GOSSIP_PORT, "serf_wan", 8302),
                 directory,
                 diskMegabytes > 0);
     }
@@ -131,6 +132,13 @@ final class Network implements Closeable {
     /** Starts dropping the connections that one address opens to another's server port, including established ones. */
     void blockConnections(String from, String to) throws IOException {
         addRule("from " + from + " to " + to + " ipproto 6 dport " + SERVER_PORT);
+    }
+
+    /** Starts dropping what one address sends to another's LAN gossip port, over UDP and TCP. */
+    void blockGossip(String from, String to) throws IOException {
+        for (int protocol : List.of(6, 17)) {
+            addRule("from " + from + " to " + to + " ipproto " + protocol + " dport " + GOSSIP_PORT);
+        }
     }
 
     private void addRule(String selector) throws IOException {

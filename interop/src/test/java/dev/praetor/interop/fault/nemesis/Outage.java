@@ -45,6 +45,8 @@ public final class Outage implements Nemesis {
         INBOUND,
         /** The server cannot connect to the other servers' ports. */
         OUTBOUND,
+        /** The server's LAN gossip is dropped. Raft and RPCs work. */
+        BLOCKED_GOSSIP,
         /** The server's RPC and Raft connections are reset repeatedly. */
         RESETS,
         HUNG_DISK,
@@ -129,6 +131,7 @@ public final class Outage implements Nemesis {
                 yield Pause.frozen(List.of(server));
             }
             case BLACK_HOLE, DEAF, MUTE, INBOUND, OUTBOUND -> dropPackets(cluster, server, context);
+            case BLOCKED_GOSSIP -> blockGossip(cluster, server, context);
             case RESETS -> resetConnections(server, context);
             case HUNG_DISK, FAILING_DISK, FULL_DISK -> breakDisk(server, context);
         };
@@ -192,6 +195,21 @@ public final class Outage implements Nemesis {
         }
         context.sleep(SILENCE);
         return Effect.await(() -> cluster.droppedPackets() > dropped, "packets were dropped");
+    }
+
+    /** Lasts until the server considers the healthy agent failed, and a leader has had time to act on that. */
+    private Effect blockGossip(Cluster cluster, ServerProcess server, FaultContext context) throws IOException {
+        int logged = server.log().length();
+        cluster.blockGossip(server, agents.withGossip());
+        for (ServerProcess other : cluster.without(server)) {
+            cluster.blockGossip(server, other);
+        }
+        String verdict = "Marking " + agents.withGossip().name() + " as failed";
+        Awaitility.await(server.name() + " logs: " + verdict)
+                .atMost(LIMIT)
+                .until(() -> server.log().substring(logged).contains(verdict));
+        context.sleep(SILENCE);
+        return Effect.await(() -> Tenure.awaitLeader(cluster) != server, "another server leads");
     }
 
     private static Effect resetConnections(ServerProcess server, FaultContext context) throws IOException {
