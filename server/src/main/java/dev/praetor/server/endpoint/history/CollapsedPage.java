@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * those. So every record before the cursor is either listed or counted, exactly once. A series that continues on the next
  * page starts again there; the web UI joins the parts by the same rules, in {@code api/repeats.ts}.
  *
+ * <p>Restores and syncs form no series. A sync is shown as one change, which would look smaller than it was if some of
+ * its keys were counted on a later sync.
+ *
  * <p>Collapsing only adjacent records would not work, because two busy keys interleave.
  */
 public final class CollapsedPage {
@@ -98,6 +101,10 @@ public final class CollapsedPage {
         return next != null;
     }
 
+    private static boolean isAlwaysListed(HistoryRecord record) {
+        return record.kind() == HistoryKind.RESTORE || record.author().cause().equals(Author.SYNC);
+    }
+
     /** Lists or counts a record, or returns false if the page is full. */
     private boolean add(HistoryRecord record) {
         if (recordsRead >= MAX_RECORDS_READ || bytesRead >= MAX_BYTES_READ) {
@@ -105,9 +112,7 @@ public final class CollapsedPage {
         }
         SeriesKey key = new SeriesKey(Subjects.of(record), record.op(), record.author());
         Series own = series.get(key);
-        if (own == null
-                || own.oldestMillis - record.millis() > MAX_GAP.toMillis()
-                || record.kind() == HistoryKind.RESTORE) {
+        if (own == null || own.oldestMillis - record.millis() > MAX_GAP.toMillis() || isAlwaysListed(record)) {
             own = new Series();
         }
         if (own.listed == LISTED) {

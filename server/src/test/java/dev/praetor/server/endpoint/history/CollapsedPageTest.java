@@ -82,6 +82,19 @@ class CollapsedPageTest {
     }
 
     @Test
+    void repeatedSyncsListAllTheirKeys() {
+        for (int count = 0; count < 5; count++) {
+            write("version", PERSON.withCause(Author.SYNC), 1000, null);
+            write("setting-" + count, PERSON.withCause(Author.SYNC), 0, null);
+        }
+
+        CollapsedPage page = read(null, 100);
+
+        assertThat(page.page().records()).isEqualTo(journal.reversed());
+        assertThat(page.repeats()).isEmpty();
+    }
+
+    @Test
     void aPageEndsAtItsLimitOfRecordsOrBytes() {
         write("a", CollapsedPage.MAX_RECORDS_READ + 10);
         assertThat(read(null, 100).page().next()).isEqualTo(Position.of(journal.get(10)));
