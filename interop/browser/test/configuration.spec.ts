@@ -187,9 +187,129 @@ test('new and duplicated keys are checked, and saving works without the check', 
     await page.route(/kv-check/, (route) => route.abort());
     await page.goto(`${agent.url}/ui/dc1/kv/staging/good.yml/edit`);
     await editor(page).fill(settings('['));
-    await save(page);
+    await page.keyboard.press('Control+s');
+    await expect(page.getByRole('alert')).toHaveText('The agent could not check the syntax of this value.');
+    await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
     await expect(page.getByText('Saved.')).toBeVisible();
     expect(await rawValue(agent, 'staging/good.yml')).toBe(settings('['));
+});
+
+/** Delays the syntax checks until the returned function is called. */
+async function holdChecks(page: Page): Promise<() => void> {
+    let release = () => {};
+    const released = new Promise<void>((resolve) => {
+        release = resolve;
+    });
+    await page.route(/kv-check/, (route) => released.then(() => route.continue()));
+    // On a busy machine, the check's timeout could otherwise end the delay.
+    await page.evaluate(() => {
+        AbortSignal.timeout = () => new AbortController().signal;
+    });
+    return release;
+}
+
+test('a slow or failed syntax check loses no edit and lets no error pass', async ({ page, agent, watch }) => {
+    const writes: string[] = [];
+    page.on('request', (request) => request.postData()?.includes('"cas"') && writes.push(request.url()));
+    const error = page.locator('[aria-live]').getByRole('button', { name: /^Line / });
+    await page.goto(`${agent.url}/ui/dc1/kv/slow/create`);
+    let release = await holdChecks(page);
+    await page.getByLabel('Name').fill('slow/a.yml');
+    await editor(page).fill('a: 1');
+    await page.getByRole('button', { name: 'Create' }).click();
+    await editor(page).fill('a: [');
+    release();
+    await expect(error).toBeVisible();
+    release = await holdChecks(page);
+    await editor(page).fill('a: 2');
+    await page.getByRole('button', { name: 'Create' }).dblclick();
+    release();
+    await expect(page.getByRole('region', { name: 'Value of slow/a.yml' })).toContainText('a: 2');
+    expect(writes).toHaveLength(1);
+
+    await page.getByRole('link', { name: 'Edit' }).click();
+    release = await holdChecks(page);
+    await editor(page).fill('a: 3');
+    await save(page);
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    const checked = page.waitForResponse((response) => response.request().postData() === 'a: 3');
+    release();
+    await (await checked).finished();
+    await editor(page).fill('a: {');
+    await expect(error).toBeVisible();
+    expect(writes).toHaveLength(1);
+
+    watch.expect(/ERR_FAILED .*kv-check/);
+    await page.route(/kv-check/, (route) => route.abort());
+    const failed = page.waitForEvent('requestfailed', (request) => request.postData() === 'a: [');
+    await editor(page).fill('a: [');
+    await failed;
+    await page.unroute(/kv-check/);
+    await page.keyboard.press('Control+s');
+    await expect(page.getByRole('button', { name: 'Save invalid YAML' })).toBeVisible();
+    expect(await rawValue(agent, 'slow/a.yml')).toBe('a: 2');
+});
+
+test('an import writes invalid values only after a confirmation that covers them', async ({ page, agent }) => {
+    await agent.put('/v1/kv/imported/old.yml', 'a: 1');
+    const values = {
+        'old.yml': 'password: hunter2: x',
+        '<b>.json': '\xff\x00\x80',
+        'large.yml': `a: ${'x'.repeat(300_000)}`,
+    };
+    const keys = Object.entries(values).map(([name, value]) => ({ key: `imported/${name}`, value: btoa(value) }));
+    await page.goto(`${agent.url}/ui/dc1/kv/imported/`);
+    await page.getByRole('button', { name: 'Folder', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'Import' }).click();
+    const dialog = page.getByRole('dialog');
+    const buffer = Buffer.from(JSON.stringify(keys));
+    await dialog.getByLabel('File').setInputFiles({ name: 'keys.json', mimeType: 'application/json', buffer });
+    await dialog.getByRole('button', { name: 'Next' }).click();
+    await expect(dialog.getByRole('alert')).toHaveText(
+        /^imported\/<b>.json Invalid JSON.*not UTF-8; save it as UTF-8$/,
+    );
+    await dialog.getByRole('checkbox', { name: 'Write 1 invalid value anyway' }).check();
+    await dialog.getByLabel(/^Overwrite/).check();
+    await expect(dialog.getByRole('alert')).toContainText('imported/old.yml Invalid YAML at line 1');
+    await expect(dialog).not.toContainText('hunter2');
+    await expect(dialog.getByRole('button', { name: 'Import 3 keys' })).toBeDisabled();
+    await dialog.getByRole('checkbox', { name: 'Write 2 invalid values anyway' }).check();
+    await dialog.getByRole('button', { name: 'Import 3 keys' }).click();
+    await expect(page.getByText('Imported 3 keys.')).toBeVisible();
+    expect(await rawValue(agent, 'imported/old.yml')).toBe(values['old.yml']);
+});
+
+test('a rejection leads the list of 500 instances, which the keyboard can extend', async ({ page, agent }) => {
+    await agent.put(`/v1/kv/${KEY}`, settings(-1));
+    const Index = Number((await agent.send('GET', '/v1/kv/shop/?recurse')).headers.get('X-Consul-Index'));
+    const start = async (number: number) => {
+        const Node = `pool-${number}`;
+        await register(agent, instance(Node, 'shop', 'passing'));
+        const Status = number === 599 ? 'rejected' : 'applied';
+        await agent.put('/v1/praetor/config-reports', {
+            Node,
+            ServiceID: `shop-${Node}`,
+            Prefix: 'shop/',
+            Index,
+            Status,
+        });
+    };
+    for (let first = 100; first < 600; first += 20) {
+        await Promise.all(Array.from({ length: 20 }, (_, offset) => start(first + offset)));
+    }
+    await page.goto(`${agent.url}/ui/dc1/kv/shop/?selected=${KEY}`);
+    const instances = page.getByRole('region', { name: 'Instances' });
+    await expect(instances).toContainText('1 rejected · 499 applied');
+    await expect(instances.getByRole('listitem')).toHaveText([
+        /Rejected.*pool-599/,
+        /pool-100/,
+        /pool-101/,
+        /pool-102/,
+    ]);
+    await instances.getByRole('button', { name: 'Show 100 more' }).press('Enter');
+    await expect(instances.getByRole('listitem')).toHaveCount(104);
+    await expect(instances.getByRole('link', { name: 'shop-pool-103' })).toBeFocused();
 });
 
 test('the timeline shows a sync as one change with its message', async ({ page, launch }) => {

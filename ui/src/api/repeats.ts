@@ -2,8 +2,8 @@ import { type HistoryRecord, isOfSync } from './history';
 
 /**
  * Collapses repeated changes. A series is a run of records with the same object, operation and author. Servers collapse
- * each page by the same rules (`CollapsedPage.java`); this joins their pages and the live updates. It joins
- * no records of syncs, because each sync has its own row. Pure.
+ * each page by the same rules (`CollapsedPage.java`); this joins their pages and the live updates. Restores and
+ * syncs form no series, because each has its own row. Pure.
  */
 
 /** A series keeps this many records, and counts the rest on the last one. */

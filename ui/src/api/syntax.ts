@@ -33,14 +33,16 @@ const SKIPPED = [403, 413];
 
 export const hasCheckedSyntax = (key: string) => CHECKED.test(key);
 
-/** Never fails, because a value can be saved without the check. Consul and earlier releases do not have it. */
-export async function checkSyntax(key: string, value: Uint8Array): Promise<Verdict> {
+/** Never fails, because a value can be saved without the check. */
+export async function checkSyntax(key: string, value: Uint8Array, cancel?: AbortSignal): Promise<Verdict> {
     const path = hasCheckedSyntax(key) && pathOfKey(key)?.replace('/v1/kv/', '/v1/praetor/kv-check/');
     if (!path) {
         return 'skipped';
     }
     try {
-        const call = { method: 'POST', body: value, signal: AbortSignal.timeout(TIMEOUT_MS) } as const;
+        const timeout = AbortSignal.timeout(TIMEOUT_MS);
+        const signal = cancel ? AbortSignal.any([cancel, timeout]) : timeout;
+        const call = { method: 'POST', body: value, signal } as const;
         const { Format, Valid, Line, Column, Reason } = (await read<CheckResponse>(path, call)).value;
         const format = Format === 'properties' ? Format : Format.toUpperCase();
         return Valid ? 'valid' : { format, line: Line, column: Column, text: Reason };

@@ -68,11 +68,17 @@ export function DraftEditor({ draft, format, syntax, onFormat, takesFocus = true
                 <CodeEditor label="Value" text={text} format={format} onChange={setText} autoFocus={takesFocus} />
             )}
             <footer class="draft-foot row soft">
-                {problem && (
-                    <button type="button" class="draft-error text" onClick={() => goTo(problem.line, problem.column)}>
-                        Line {problem.line}, column {problem.column}: {problem.text}
-                    </button>
-                )}
+                <span class="draft-status" aria-live="polite">
+                    {problem && (
+                        <button
+                            type="button"
+                            class="draft-error text"
+                            onClick={() => goTo(problem.line, problem.column)}
+                        >
+                            Line {problem.line}, column {problem.column}: {problem.text}
+                        </button>
+                    )}
+                </span>
                 {text !== undefined && text.length > MAX_HIGHLIGHTED && (
                     <span>Large value: highlighting and line numbers are off.</span>
                 )}

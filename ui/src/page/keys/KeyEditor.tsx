@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ApiError } from '../../api/client';
 import { changeKey } from '../../api/keyChanges';
 import { readKeys } from '../../api/keys';
@@ -46,6 +46,7 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
     const [isSaving, setSaving] = useState(false);
     const [rejection, setRejection] = useState<ApiError | undefined>(undefined);
     const [hasSaved, setHasSaved] = useState(false);
+    const checking = useRef<AbortController | undefined>(undefined);
     const release = useUnsaved(isChanged);
     // A new version that arrives while saving is our own write.
     const theirs = isSaving ? undefined : draft.theirs;
@@ -85,13 +86,29 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
         setStep('edit');
     };
     const save = async (staysHere: boolean) => {
+        const attempt = new AbortController();
+        checking.current = attempt;
         setSaving(true);
-        if (await syntax.verify()) {
+        const obstacle = await syntax.verify();
+        if (attempt.signal.aborted) {
+            return;
+        }
+        checking.current = undefined;
+        if (obstacle) {
             setSaving(false);
-            setStep('review');
+            setStep(obstacle === 'outdated' ? 'edit' : 'review');
         } else {
             await write(staysHere);
         }
+    };
+    // Closing the dialog cancels a save that is still waiting for the syntax check.
+    const closeReview = () => {
+        if (checking.current) {
+            checking.current.abort();
+            checking.current = undefined;
+            setSaving(false);
+        }
+        setStep('edit');
     };
     const needs = toWrite('key', name);
     useSaveKey(needs, () => isSaving || (step === 'review' ? void save(true) : review()));
@@ -136,15 +153,15 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
             )}
             {rejection && <Rejection error={rejection} />}
             <DraftEditor draft={draft} format={format} syntax={syntax} onFormat={chooseFormat} />
-            {step === 'review' && (
+            {(step === 'review' || step === 'merged') && (
                 <Review
                     draft={draft}
                     format={format}
-                    problem={syntax.isCurrent ? syntax.problem : undefined}
+                    syntax={syntax}
                     isSaving={isSaving}
                     onSave={save}
                     onSaveInvalid={() => void write(false)}
-                    onClose={() => setStep('edit')}
+                    onClose={closeReview}
                 />
             )}
             {step === 'merge' && theirs && (

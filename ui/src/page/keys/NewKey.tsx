@@ -6,6 +6,7 @@ import { Action } from '../../part/Action';
 import { confirm } from '../../part/dialogs';
 import { notify, notifyError } from '../../part/notices';
 import { Page } from '../../part/Page';
+import { useSubmit } from '../../part/useSubmit';
 import { useUnsaved } from '../../part/useUnsaved';
 import { keyPath, valuePath } from '../../route/address';
 import { Link, useDatacenter, useNavigate } from '../../route/router';
@@ -34,12 +35,15 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
     const field = useRef<HTMLInputElement>(null);
     useLayoutEffect(() => field.current?.focus(), []);
 
-    const save = async () => {
+    const create = async () => {
         if (name === '' || name === folder) {
             field.current?.focus();
             return;
         }
         const problem = isFolder ? undefined : await syntax.verify();
+        if (problem === 'outdated') {
+            return;
+        }
         if (
             problem &&
             !(await confirm({
@@ -67,8 +71,10 @@ export function NewKey({ folder }: { folder: string }): JSX.Element {
             }
         }
     };
+    const submission = useSubmit();
+    const save = () => submission.isBusy || void submission.run(create);
     const needs = name === folder ? toWriteAny('key') : toWrite('key', name);
-    useSaveKey(needs, () => void save());
+    useSaveKey(needs, save);
     return (
         <Page
             title={isFolder && name !== folder ? 'New folder' : 'New key'}

@@ -1,18 +1,18 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { SyntaxProblem } from '../../api/syntax';
 import { DiffView } from '../../part/code/DiffView';
 import { Dialog } from '../../part/dialogs';
 import { sizeText, textOf } from '../../text/bytes';
 import type { Format } from '../../text/languages';
 import { problemText } from './syntaxProblems';
 import type { Draft } from './useDraft';
+import type { SyntaxCheck } from './useSyntaxCheck';
 
 interface ReviewProps {
     readonly draft: Draft;
     readonly format: Format;
-    /** May arrive after the dialog has opened. */
-    readonly problem: SyntaxProblem | undefined;
+    /** Its result may arrive after the dialog has opened. */
+    readonly syntax: SyntaxCheck;
     readonly isSaving: boolean;
     readonly onSave: (staysHere: boolean) => void;
     readonly onSaveInvalid: () => void;
@@ -20,8 +20,9 @@ interface ReviewProps {
 }
 
 /** Previews the changes before saving. */
-export function Review({ draft, format, problem, isSaving, onSave, onSaveInvalid, onClose }: ReviewProps): JSX.Element {
+export function Review({ draft, format, syntax, isSaving, onSave, onSaveInvalid, onClose }: ReviewProps): JSX.Element {
     const { base, before, bytes } = draft;
+    const problem = syntax.isCurrent ? syntax.problem : undefined;
     // The draft cannot change while this dialog is open.
     // biome-ignore lint/correctness/useExhaustiveDependencies: see above
     const after = useMemo(bytes, []);
@@ -55,6 +56,11 @@ export function Review({ draft, format, problem, isSaving, onSave, onSaveInvalid
             {problem && (
                 <p class="review-error text" role="alert">
                     {problemText(problem)}
+                </p>
+            )}
+            {syntax.hasFailed && !problem && (
+                <p class="partial" role="alert">
+                    The agent could not check the syntax of this value.
                 </p>
             )}
             <footer class="row dialog-foot">

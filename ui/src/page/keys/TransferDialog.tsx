@@ -41,7 +41,8 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
     }, [isDone]);
     const changes = transfer.state === 'compared' ? changesOf(transfer.comparison, overwrites) : [];
     const written = new Set(changes.map((change) => change.write?.key));
-    const problems = transfer.state === 'compared' ? [...transfer.problems].filter(([key]) => written.has(key)) : [];
+    const problems =
+        transfer.state === 'compared' ? [...transfer.syntax.problems].filter(([key]) => written.has(key)) : [];
     const locks = changes.filter(({ remove }) => remove?.isLocked).length;
     const requests = stepsFor(changes).length;
     return (
@@ -58,10 +59,19 @@ export function TransferDialog({ title, verbs, read, onClose, onDone }: Transfer
                     <ComparisonView
                         comparison={transfer.comparison}
                         overwrites={overwrites}
-                        onOverwrite={setOverwrites}
+                        onOverwrite={(next) => {
+                            setOverwrites(next);
+                            // The confirmation did not cover the values that this adds.
+                            setAcceptsInvalid(false);
+                        }}
                     />
                     {problems.length > 0 && (
                         <InvalidValues problems={problems} isAccepted={acceptsInvalid} onAccept={setAcceptsInvalid} />
+                    )}
+                    {!transfer.syntax.isComplete && (
+                        <p class="partial" role="alert">
+                            The agent could not check the syntax of all values.
+                        </p>
                     )}
                     {locks > 0 && (
                         <p class="transfer-reason">

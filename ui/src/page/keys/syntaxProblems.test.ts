@@ -38,8 +38,12 @@ describe('checking many keys', () => {
             return textOf(value) === 'invalid' ? at(1, 1) : (textOf(value) as Verdict);
         };
         const changes = Object.entries(values).map(([key, value]) => write(key, value));
-        const problems = await problemsIn([...changes, { remove: { key: 'old.yml', index: 1 } }], check, () => {});
-        return { checked, invalid: [...problems.keys()] };
+        const { problems, isComplete } = await problemsIn(
+            [...changes, { remove: { key: 'old.yml', index: 1 } }],
+            check,
+            () => {},
+        );
+        return { checked, invalid: [...problems.keys()], isComplete };
     };
 
     it('checks the written keys with a known extension, also after a skipped one', async () => {
@@ -47,11 +51,12 @@ describe('checking many keys', () => {
         expect(await run(values)).toEqual({
             checked: ['a.yml', 'b.JSON', 'd.hcl', 'e.yaml'],
             invalid: ['b.JSON', 'e.yaml'],
+            isComplete: true,
         });
     });
 
     it('gives up on an agent without the check', async () => {
         const values = Object.fromEntries(Array.from({ length: 50 }, (_, index) => [`${index}.yml`, 'unavailable']));
-        expect(await run(values)).toEqual({ checked: ['0.yml', '1.yml', '2.yml'], invalid: [] });
+        expect(await run(values)).toEqual({ checked: ['0.yml', '1.yml', '2.yml'], invalid: [], isComplete: false });
     });
 });

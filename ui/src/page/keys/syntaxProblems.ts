@@ -41,12 +41,19 @@ export function rangeOf(text: string, { line, column }: SyntaxProblem): { at: nu
 /** Browsers allow six connections to the agent, and the page's blocking queries hold some of them. */
 const PARALLEL_CHECKS = 3;
 
-/** Returns the problems in the values that the changes write, by key. Ends early if the check is unavailable. */
+export interface Findings {
+    /** By key. */
+    readonly problems: ReadonlyMap<string, SyntaxProblem>;
+    /** False if a check failed. The remaining values are then not checked either. */
+    readonly isComplete: boolean;
+}
+
+/** Checks the values that the changes write. */
 export async function problemsIn(
     changes: readonly Change[],
     check: (key: string, value: Uint8Array) => Promise<Verdict>,
     onProgress: (done: number, of: number) => void,
-): Promise<ReadonlyMap<string, SyntaxProblem>> {
+): Promise<Findings> {
     const writes = changes.flatMap(({ write }) => (write && hasCheckedSyntax(write.key) ? [write] : []));
     const problems = new Map<string, SyntaxProblem>();
     for (let start = 0; start < writes.length; start += PARALLEL_CHECKS) {
@@ -60,8 +67,8 @@ export async function problemsIn(
             }
         }
         if (verdicts.includes('unavailable')) {
-            break;
+            return { problems, isComplete: false };
         }
     }
-    return problems;
+    return { problems, isComplete: true };
 }

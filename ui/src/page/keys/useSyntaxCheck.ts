@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { checkSyntax, type SyntaxProblem } from '../../api/syntax';
 import { editedBytes } from '../../text/content';
 import type { Format } from '../../text/languages';
@@ -13,21 +13,32 @@ export interface SyntaxCheck {
     readonly problem: SyntaxProblem | undefined;
     /** Whether that check was of the current draft. */
     readonly isCurrent: boolean;
-    /** Checks the current draft without the delay. */
-    readonly verify: () => Promise<SyntaxProblem | undefined>;
+    /** Whether the agent failed to check the current draft. */
+    readonly hasFailed: boolean;
+    /**
+     * Checks the current draft without the delay. The result is `outdated` if the draft changes or its page closes first.
+     * The caller must not save then, because that would discard the newer text.
+     */
+    readonly verify: () => Promise<SyntaxProblem | 'outdated' | undefined>;
 }
 
-/** Checks a draft's syntax whenever typing pauses. Each version of the draft is checked at most once. */
+/** Checks a draft's syntax whenever typing pauses. Only a failed check is repeated for the same version of the draft. */
 export function useSyntaxCheck(key: string, format: Format, { content, text }: Draft): SyntaxCheck {
-    const [result, setResult] = useState<{ of: unknown; problem: SyntaxProblem | undefined }>();
+    const [result, setResult] = useState<{ of: unknown; problem: SyntaxProblem | undefined; hasFailed: boolean }>();
     const check = useMemo(() => {
         const outdated = new AbortController();
-        let pending: Promise<SyntaxProblem | undefined> | undefined;
-        const run = async () => {
-            const problem = problemOf(await checkSyntax(key, editedBytes(content, text)), format, text);
-            if (!outdated.signal.aborted) {
-                setResult({ of: outdated, problem });
+        let pending: ReturnType<SyntaxCheck['verify']> | undefined;
+        const run: SyntaxCheck['verify'] = async () => {
+            const verdict = await checkSyntax(key, editedBytes(content, text), outdated.signal);
+            if (outdated.signal.aborted) {
+                return 'outdated';
             }
+            const hasFailed = verdict === 'unavailable';
+            if (hasFailed) {
+                pending = undefined;
+            }
+            const problem = problemOf(verdict, format, text);
+            setResult({ of: outdated, problem, hasFailed });
             return problem;
         };
         const verify = () => {
@@ -36,12 +47,14 @@ export function useSyntaxCheck(key: string, format: Format, { content, text }: D
         };
         return { outdated, verify };
     }, [key, format, content, text]);
-    useEffect(() => {
+    // A plain effect would let a response that arrives before the next paint pass for the new text.
+    useLayoutEffect(() => {
         const timer = setTimeout(check.verify, DEBOUNCE_MS);
         return () => {
             clearTimeout(timer);
             check.outdated.abort();
         };
     }, [check]);
-    return { problem: result?.problem, isCurrent: result?.of === check.outdated, verify: check.verify };
+    const isCurrent = result?.of === check.outdated;
+    return { problem: result?.problem, isCurrent, hasFailed: isCurrent && result.hasFailed, verify: check.verify };
 }

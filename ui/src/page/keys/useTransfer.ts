@@ -1,19 +1,15 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { applyStep } from '../../api/keyChanges';
 import { readKeys } from '../../api/keys';
-import { checkSyntax, type SyntaxProblem } from '../../api/syntax';
+import { checkSyntax } from '../../api/syntax';
 import { useDatacenter } from '../../route/router';
 import { type Change, type Comparison, compare, type DesiredKey, stepsFor } from '../../text/keyTransactions';
-import { problemsIn } from './syntaxProblems';
+import { type Findings, problemsIn } from './syntaxProblems';
 
 export type Transfer =
     | { readonly state: 'reading' }
     | { readonly state: 'checking'; readonly done: number; readonly of: number }
-    | {
-          readonly state: 'compared';
-          readonly comparison: Comparison;
-          readonly problems: ReadonlyMap<string, SyntaxProblem>;
-      }
+    | { readonly state: 'compared'; readonly comparison: Comparison; readonly syntax: Findings }
     | { readonly state: 'writing'; readonly done: number; readonly of: number }
     | { readonly state: 'stopped'; readonly done: number; readonly of: number; readonly reason: string }
     | { readonly state: 'done'; readonly done: number };
@@ -46,12 +42,12 @@ export function useTransfer(read: () => Promise<readonly DesiredKey[]>): [Transf
                 datacenter,
             );
             const comparison = compare(desiredKeys, existing);
-            const problems = await problemsIn(
+            const syntax = await problemsIn(
                 changesOf(comparison, true),
                 async (key, value) => (isStopped.current ? 'unavailable' : checkSyntax(key, value)),
                 (done, of) => setTransfer({ state: 'checking', done, of }),
             );
-            setTransfer({ state: 'compared', comparison, problems });
+            setTransfer({ state: 'compared', comparison, syntax });
         } catch (error) {
             setTransfer({ state: 'stopped', done: 0, of: 0, reason: (error as Error).message });
         }

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Report } from '../../api/reports';
 import { type State, Status } from '../../part/Status';
 import { Visible } from '../../part/Visible';
@@ -30,6 +30,13 @@ const MORE_ROWS = 100;
 /** Configuration reports with their reasons, under a summary. */
 export function ReportList({ title, rows, subject, action }: ReportListProps): JSX.Element {
     const [shown, setShown] = useState(FIRST_ROWS);
+    const list = useRef<HTMLUListElement>(null);
+    // The button is below the new rows, or gone, so the keyboard continues at the first of them.
+    useLayoutEffect(() => {
+        if (shown > FIRST_ROWS) {
+            list.current?.children[shown - MORE_ROWS]?.querySelector('a')?.focus();
+        }
+    }, [shown]);
     return (
         <section class={`reports card ${rows[0]?.outcome}`} aria-label={title}>
             <header>
@@ -41,7 +48,7 @@ export function ReportList({ title, rows, subject, action }: ReportListProps): J
                 </p>
                 {action}
             </header>
-            <ul>
+            <ul ref={list}>
                 {rows.slice(0, shown).map(({ report, outcome }) => (
                     <li key={JSON.stringify([report.Node, report.ServiceID, report.Prefix])}>
                         <Status health={STATES[outcome]} label={LABELS[outcome]} />
