@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
@@ -33,7 +32,11 @@ final class HealthGroup {
 
     /** Shared by all callers, so that an indicator that hangs occupies one thread instead of one per heartbeat. */
     @GuardedBy("this")
-    private @Nullable CompletableFuture<Optional<String>> evaluation;
+    private CompletableFuture<Optional<String>> evaluation = CompletableFuture.completedFuture(Optional.empty());
+
+    /** Has one deadline for all callers. Otherwise a slow group would fail the early ones and pass the late ones. */
+    @GuardedBy("this")
+    private CompletableFuture<Optional<String>> result = CompletableFuture.completedFuture(Optional.empty());
 
     private HealthGroup(String name, Object endpoint, Object statusMapper, PraetorClient client) {
         this.name = name;
@@ -80,9 +83,7 @@ final class HealthGroup {
     /** Returns why the group fails, or empty if it passes. */
     Optional<String> problem(Duration timeout) {
         try {
-            return evaluation().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException slow) {
-            return describe("did not respond within " + timeout.toSeconds() + "s");
+            return result(timeout).get();
         } catch (ExecutionException failure) {
             Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
             return describe("threw " + cause.getClass().getName());
@@ -96,11 +97,13 @@ final class HealthGroup {
         return Optional.of("The health group " + name + " " + outcome + ".");
     }
 
-    private synchronized CompletableFuture<Optional<String>> evaluation() {
-        if (evaluation == null || evaluation.isDone()) {
+    private synchronized CompletableFuture<Optional<String>> result(Duration timeout) {
+        if (evaluation.isDone()) {
             evaluation = client.async(this::evaluate);
+            Optional<String> slow = describe("did not respond within " + timeout.toSeconds() + "s");
+            result = evaluation.copy().completeOnTimeout(slow, timeout.toMillis(), TimeUnit.MILLISECONDS);
         }
-        return evaluation;
+        return result;
     }
 
     private Optional<String> evaluate() {

@@ -50,6 +50,7 @@ public final class LoadBalancingInterceptor implements ClientHttpRequestIntercep
                 MAX_BALANCERS,
                 route -> route.services(client)
                         .balancer(route.lookup(), route.selection().balancing()),
+                balancer -> false,
                 Balancer::close);
     }
 

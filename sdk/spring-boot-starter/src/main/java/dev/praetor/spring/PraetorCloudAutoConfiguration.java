@@ -1,10 +1,7 @@
 package dev.praetor.spring;
 
 import dev.praetor.client.PraetorClient;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -20,7 +17,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.web.client.RestClient;
 
 /** Connects Spring Cloud's discovery and refresh to Praetor, in applications that have Spring Cloud. */
@@ -59,21 +55,9 @@ public final class PraetorCloudAutoConfiguration {
             return new PraetorDiscoveryClient(catalog);
         }
 
-        /** Adds defaults that every other property source overrides. */
         @Bean
-        static BeanFactoryPostProcessor praetorLoadBalancerDefaults(ConfigurableEnvironment environment) {
-            return beans -> {
-                Map<String, Object> defaults = new HashMap<>();
-                // With the usual 35 seconds, calls would go to an instance long after it has drained and stopped.
-                defaults.put("spring.cloud.loadbalancer.cache.ttl", "200ms");
-                String zone = environment.getProperty("praetor.service.meta." + InstanceMetadata.ZONE);
-                if (zone != null) {
-                    defaults.put(InstanceMetadata.ZONE_PROPERTY, zone);
-                }
-                environment
-                        .getPropertySources()
-                        .addLast(new MapPropertySource("praetorLoadBalancerDefaults", defaults));
-            };
+        static DiscoverySetup praetorDiscoverySetup(ConfigurableEnvironment environment) {
+            return new DiscoverySetup(environment);
         }
 
         /** With both balancers, the second would take the address that the first has chosen for a service name. */

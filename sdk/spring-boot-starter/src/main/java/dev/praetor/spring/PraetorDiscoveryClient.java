@@ -23,6 +23,12 @@ final class PraetorDiscoveryClient implements DiscoveryClient {
         return "Praetor";
     }
 
+    /** Instances that the application lists in its properties take precedence. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+
     @Override
     public List<ServiceInstance> getInstances(String service) {
         return catalog.instances(service).stream()

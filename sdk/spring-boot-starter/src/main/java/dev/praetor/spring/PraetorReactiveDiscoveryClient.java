@@ -23,6 +23,11 @@ final class PraetorReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     }
 
     @Override
+    public int getOrder() {
+        return blocking.getOrder();
+    }
+
+    @Override
     public Flux<ServiceInstance> getInstances(String service) {
         return read(() -> blocking.getInstances(service));
     }

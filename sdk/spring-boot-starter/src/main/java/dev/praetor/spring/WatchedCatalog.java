@@ -1,10 +1,10 @@
 package dev.praetor.spring;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.client.EndedException;
 import dev.praetor.client.Instance;
 import dev.praetor.client.PraetorClient;
 import dev.praetor.client.PraetorException;
-import dev.praetor.client.UnreachableException;
 import dev.praetor.client.Watch;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves the names and instances of services from watches, which start on first use. Only that first use can block.
  * During an outage it returns the last result, or an empty one. Thread-safe.
+ *
+ * <p>It does not throw if ACLs hide a service, because one exception makes a gateway discard all of its routes. The
+ * watch logs the reason. Services without instances are evicted first, so that lookups of arbitrary names do not
+ * displace the instances that an outage makes irreplaceable.
  *
  * <p>A gateway derives its routes from the services that have instances, and must be told when to do that again. So
  * this reports when a result that it has returned becomes outdated. Reporting a watch's first value instead would never
@@ -43,17 +47,30 @@ final class WatchedCatalog implements AutoCloseable {
         this.instances = new RouteCache<>(
                 MAX_WATCHES,
                 route -> watched(route.services(client).watch(route.lookup()), List.of(), List::isEmpty),
+                each -> !each.populated,
                 each -> each.watch.close());
     }
 
-    /** @throws PraetorException if ACLs hide the service */
     List<Instance> instances(String service) {
-        return service.isEmpty()
-                ? List.of()
-                : instances.get(routes.apply(service)).read();
+        if (service.isEmpty()) {
+            return List.of();
+        }
+        Route route = routes.apply(service);
+        try {
+            return instances.get(route).read();
+        } catch (EndedException evictedBeforeFirstValue) {
+            return readOnce(route);
+        }
     }
 
-    /** @throws PraetorException if ACLs hide all services */
+    private List<Instance> readOnce(Route route) {
+        try {
+            return route.services(client).instances(route.lookup());
+        } catch (PraetorException unavailable) {
+            return List.of();
+        }
+    }
+
     List<String> names() {
         return List.copyOf(watchedNames().read().keySet());
     }
@@ -94,6 +111,8 @@ final class WatchedCatalog implements AutoCloseable {
         @GuardedBy("this")
         private @Nullable Object returned;
 
+        private volatile boolean populated;
+
         Watched(Watch<T> watch, T empty, Function<T, Object> summary) {
             this.watch = watch;
             this.empty = empty;
@@ -105,6 +124,7 @@ final class WatchedCatalog implements AutoCloseable {
             current();
             synchronized (this) {
                 T value = current();
+                populated = !value.equals(empty);
                 returned = returned == null ? summary.apply(value) : returned;
                 return value;
             }
@@ -113,13 +133,16 @@ final class WatchedCatalog implements AutoCloseable {
         private T current() {
             try {
                 return watch.current();
-            } catch (UnreachableException outage) {
+            } catch (EndedException closed) {
+                throw closed;
+            } catch (PraetorException outageOrRefusal) {
                 // The watch has logged it.
                 return empty;
             }
         }
 
         synchronized boolean isOutdatedBy(T value) {
+            populated = !value.equals(empty);
             boolean outdated = returned != null && !returned.equals(summary.apply(value));
             returned = outdated ? null : returned;
             return outdated;

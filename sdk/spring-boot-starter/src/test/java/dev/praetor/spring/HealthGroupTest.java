@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +96,11 @@ final class HealthGroupTest {
             try {
                 awaitCheck(client, Health.CRITICAL, "The health group readiness did not respond within 2s.");
                 assertThat(database.waiting).hasValue(1);
+
+                // A later heartbeat does not wait for an overdue evaluation, which could make the check pass.
+                HealthGroup group = Objects.requireNonNull(HealthGroup.find(context, client, "readiness"));
+                Optional<String> overdue = group.problem(Duration.ofMillis(1));
+                assertThat(group.problem(Duration.ofDays(1))).isPresent().isEqualTo(overdue);
             } finally {
                 database.responding.release();
             }

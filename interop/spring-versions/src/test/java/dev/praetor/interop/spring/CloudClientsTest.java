@@ -10,6 +10,7 @@ import dev.praetor.client.Registration;
 import dev.praetor.client.Service;
 import dev.praetor.spring.LiveProperties;
 import dev.praetor.spring.LoadBalancingInterceptor;
+import dev.praetor.testing.PraetorServer;
 import dev.praetor.testing.PraetorTest;
 import java.io.IOException;
 import java.time.Duration;
@@ -171,6 +172,25 @@ final class CloudClientsTest {
         LiveProperties live = shop.getBean("praetorCloudRefresh", LiveProperties.class);
         assertThat(Stream.of("shop.greeting", "shop.name", "server.port").filter(live::isLive))
                 .containsExactly("shop.greeting");
+    }
+
+    @Test
+    void leavesDiscoveryToAnotherLibrary(PraetorServer server, PraetorClient client) throws IOException {
+        applications.instance(client, Service.named("orders"), "orders");
+        ConfigurableApplicationContext shop = applications.run(
+                Plain.class,
+                "spring.cloud.consul.enabled=true",
+                "spring.cloud.service-registry.auto-registration.enabled=false",
+                "spring.cloud.consul.host=" + server.getHost(),
+                "spring.cloud.consul.port=" + server.getHttpPort(),
+                "spring.cloud.consul.discovery.catalog-services-watch.enabled=false");
+
+        await().until(() ->
+                shop.getBean(DiscoveryClient.class).getInstances("orders").size() == 1);
+        assertThat(shop.getBeanNamesForType(DiscoveryClient.class)).noneMatch(name -> name.startsWith("praetor"));
+        assertThat(shop.getBeanNamesForType(ReactiveDiscoveryClient.class))
+                .noneMatch(name -> name.startsWith("praetor"));
+        assertThat(shop.getBean(LoadBalancerCacheProperties.class).getTtl()).isEqualTo(Duration.ofSeconds(35));
     }
 
     @Test

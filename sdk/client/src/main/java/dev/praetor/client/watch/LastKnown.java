@@ -34,6 +34,9 @@ public final class LastKnown {
     private static final Duration WRITE_DELAY = Duration.ofSeconds(1);
     private static final Duration RETENTION = Duration.ofDays(30);
 
+    /** Beyond this many entries, an empty list ends with its watch, because service names may come from user input. */
+    private static final int CROWDED = 1_000;
+
     private final @Nullable Path directory;
     private final ClientThread thread;
     private final Executor writer;
@@ -123,7 +126,11 @@ public final class LastKnown {
             return;
         }
         watched.remove(request.target());
-        entries.computeIfPresent(request.target(), (target, entry) -> new Entry(entry.body, clock.instant()));
+        boolean crowded = entries.size() > CROWDED;
+        entries.computeIfPresent(
+                request.target(),
+                (target, entry) ->
+                        crowded && entry.body.strip().equals("[]") ? null : new Entry(entry.body, clock.instant()));
     }
 
     /** Caches a response. */

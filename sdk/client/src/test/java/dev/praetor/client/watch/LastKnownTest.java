@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,23 @@ final class LastKnownTest {
         now = now.plus(Duration.ofDays(31));
         respond(SHAPE, "square");
         startApplication();
+        assertThat(text(lastKnown.begin(COLOUR))).isEqualTo("blue");
+    }
+
+    @Test
+    void lookupsOfUnknownServicesDoNotAccumulate() {
+        List<WatchQuery> unknown = IntStream.range(0, 1_500)
+                .mapToObj(number -> new WatchQuery("/v1/health/service/" + number, WatchQuery.CursorType.INDEX))
+                .toList();
+        for (WatchQuery query : unknown) {
+            lastKnown.store(query, new AgentResponse(200, Map.of(), "[]".getBytes(StandardCharsets.UTF_8)));
+            lastKnown.end(query);
+        }
+        watchBoth();
+        lastKnown.end(COLOUR);
+
+        assertThat(unknown.stream().filter(query -> lastKnown.begin(query) != null))
+                .hasSize(1_000);
         assertThat(text(lastKnown.begin(COLOUR))).isEqualTo("blue");
     }
 
