@@ -8,6 +8,7 @@ import dev.praetor.bench.report.Runs;
 import dev.praetor.bench.report.Table;
 import dev.praetor.bench.scenario.Agentless;
 import dev.praetor.bench.scenario.Availability;
+import dev.praetor.bench.scenario.Churn;
 import dev.praetor.bench.scenario.ClientMemory;
 import dev.praetor.bench.scenario.Commands;
 import dev.praetor.bench.scenario.DirectorySync;
@@ -90,6 +91,9 @@ public final class Main {
         for (Production each : Production.values()) {
             scenarios.put(each.label(), executable -> each.measure(executable, options.production()));
         }
+        scenarios.put(
+                Churn.NAME,
+                executable -> Churn.measure(executable, options.production().endurance()));
         for (Availability each : Availability.values()) {
             scenarios.put(each.label(), executable -> each.measure(executable, options.multiplier()));
         }

@@ -1,5 +1,6 @@
 package dev.praetor.bench;
 
+import dev.praetor.bench.scenario.Churn;
 import dev.praetor.bench.scenario.DirectorySync;
 import dev.praetor.bench.scenario.EtcdWrites;
 import dev.praetor.bench.scenario.HeartbeatFleet;
@@ -53,6 +54,7 @@ record Options(
           -scenarios=A,B run only these scenarios (default all)
                          production load, only if named: production for both production/small and production/large,
                            production-dns, production-clients, production-endurance, production-replicas
+                         leaks, only if named, and only for Praetor: churn (a verdict needs -endurance=4200 or more)
                          server failures, only if named: availability/plain, availability/init (only for Praetor)
                          takeover, only if named, with Praetor and then Consul as the subjects: migration for all of
                            migration/1mb, migration/100mb and migration/500mb, or any other migration/Nmb
@@ -79,7 +81,7 @@ record Options(
           -seconds=N     measurement time of each loop, in seconds (default 5; production: 60; fleet: 20)
           -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds;
                          production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
-          -endurance=N   duration of production-endurance, in seconds (default 600)
+          -endurance=N   duration of production-endurance and churn, in seconds (default 600)
           -scale=F       factor for the amount of data in agentless and the production scenarios (default 1)
           -rate=N        requests per second in the production scenarios (default 600; production-clients: 200)
           -runs=N        run the production, availability and fleet scenarios N times on each subject, and report
@@ -108,6 +110,7 @@ record Options(
     /** Consul needs minutes or gigabytes for each of these, or lacks the feature. */
     private static final Set<String> ONLY_BY_NAME = Set.of(
             "agentless",
+            Churn.NAME,
             HeartbeatFleet.NAME,
             DirectorySync.NAME,
             "gossip-600",

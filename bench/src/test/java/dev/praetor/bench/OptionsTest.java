@@ -38,6 +38,13 @@ class OptionsTest {
     }
 
     @Test
+    void churnRunsOnlyIfNamed() {
+        assertThat(Options.parse(List.of("./praetor")).isSelected("churn")).isFalse();
+        assertThat(Options.parse(List.of("-scenarios=churn", "./praetor")).isSelected("churn"))
+                .isTrue();
+    }
+
+    @Test
     void productionRunsOnlyIfNamedAndWarmsUpForOneMinute() {
         Options all = Options.parse(List.of("./praetor"));
         assertThat(Production.values()).noneMatch(each -> all.isSelected(each.label()));

@@ -14,6 +14,7 @@ public final class DnsQueries {
 
     private static final int A = 1;
     private static final int SRV = 33;
+    private static final int NXDOMAIN = 3;
 
     /** The UDP payload size that current resolvers advertise. */
     private static final int EDNS_BYTES = 1232;
@@ -32,14 +33,26 @@ public final class DnsQueries {
 
     /** Sends a query from a new socket, as a stub resolver does, and fails unless the response has answer records. */
     public static void resolve(InetSocketAddress server, byte[] query, Duration timeout) throws IOException {
+        if (!hasAnswers(exchange(server, query, timeout))) {
+            throw new IOException("the DNS response has no answer records");
+        }
+    }
+
+    /** Like {@link #resolve}, but fails unless the response says that the name does not exist. */
+    public static void resolveMissing(InetSocketAddress server, byte[] query, Duration timeout) throws IOException {
+        int code = exchange(server, query, timeout).get(3) & 0xF;
+        if (code != NXDOMAIN) {
+            throw new IOException("expected NXDOMAIN, got DNS response code " + code);
+        }
+    }
+
+    private static ByteBuffer exchange(InetSocketAddress server, byte[] query, Duration timeout) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.setSoTimeout((int) timeout.toMillis());
             socket.send(new DatagramPacket(query, query.length, server));
             byte[] response = new byte[EDNS_BYTES];
             socket.receive(new DatagramPacket(response, response.length));
-            if (!hasAnswers(ByteBuffer.wrap(response))) {
-                throw new IOException("the DNS response has no answer records");
-            }
+            return ByteBuffer.wrap(response);
         }
     }
 

@@ -24,6 +24,10 @@ public final class Requests {
         return request("POST", path, body.getBytes(StandardCharsets.UTF_8));
     }
 
+    public static byte[] delete(String path) {
+        return request("DELETE", path, new byte[0]);
+    }
+
     private static byte[] request(String method, String path, byte[] body) {
         byte[] head = (method + " " + path + " HTTP/1.1\r\nHost: bench\r\nContent-Length: " + body.length + "\r\n\r\n")
                 .getBytes(StandardCharsets.UTF_8);

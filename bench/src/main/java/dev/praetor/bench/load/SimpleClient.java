@@ -38,11 +38,30 @@ public final class SimpleClient implements Closeable {
     }
 
     /** A response: its status, X-Consul-Index (0 when absent) and body. */
-    public record Result(int status, long index, String body) {}
+    public record Result(int status, long index, String body) {
+
+        /** Returns this response if its status is 200, and throws otherwise. */
+        public Result requireOk() throws RequestRejectedException {
+            if (status != 200) {
+                throw new RequestRejectedException(status, body);
+            }
+            return this;
+        }
+    }
 
     /** Sends a request and returns the response, regardless of its status. */
     public Result call(byte[] request) throws IOException {
+        send(request);
+        return receive();
+    }
+
+    /** Sends a request without waiting for its response. */
+    public void send(byte[] request) throws IOException {
         socket.getOutputStream().write(request);
+    }
+
+    /** Waits for the response to the request that was sent last. */
+    public Result receive() throws IOException {
         while (true) {
             int count = socket.getInputStream().read(buffer);
             if (count < 0) {
@@ -60,11 +79,7 @@ public final class SimpleClient implements Closeable {
      * @throws RequestRejectedException if the status is not 200
      */
     public Result mustCall(byte[] request) throws IOException {
-        Result result = call(request);
-        if (result.status() != 200) {
-            throw new RequestRejectedException(result.status(), result.body());
-        }
-        return result;
+        return call(request).requireOk();
     }
 
     /** Sends a request that must succeed and returns the response body. */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -44,6 +45,7 @@ public final class DefaultCluster implements Closeable {
 
     private final List<Process> processes = new ArrayList<>();
     private volatile String token = "";
+    private IntFunction<String> javaOptions = _ -> "";
 
     private interface Check {
         boolean holds() throws IOException;
@@ -55,6 +57,11 @@ public final class DefaultCluster implements Closeable {
         this.hcl = hcl;
         size = SERVERS + clients;
         addresses = Servers.freeAddresses(2 * size, RPC);
+    }
+
+    /** Sets the JVM options, by agent number, that later processes get after those in {@code PRAETOR_JAVA_OPTIONS}. */
+    public void setJavaOptions(IntFunction<String> options) {
+        javaOptions = options;
     }
 
     /**
@@ -119,8 +126,9 @@ public final class DefaultCluster implements Closeable {
         List<String> line = new ArrayList<>(command);
         line.addAll(1, List.of("-config-dir", configuration(number).toString()));
         line.addFirst(executable);
-        return new ProcessBuilder(line)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(line);
+        builder.environment().merge("PRAETOR_JAVA_OPTIONS", javaOptions.apply(number), (own, more) -> own + " " + more);
+        return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log(number).toFile()))
                 .start();
     }
@@ -156,7 +164,8 @@ public final class DefaultCluster implements Closeable {
         throw new IOException("timed out waiting for " + what + error);
     }
 
-    private Path configuration(int number) {
+    /** Returns an agent's configuration directory. After {@link #enroll}, it also contains the data directory. */
+    public Path configuration(int number) {
         return directory.resolve("s" + number);
     }
 

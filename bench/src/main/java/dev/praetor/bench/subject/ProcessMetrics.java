@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Reads CPU time (user plus kernel) and resident memory from Linux's {@code /proc}.
@@ -77,6 +78,25 @@ public record ProcessMetrics(List<Long> pids) {
     /** Returns the resident memory that is not a mapped file, which the kernel cannot reclaim, in bytes. */
     public long anonymousBytes() throws IOException {
         return statusBytes("RssAnon");
+    }
+
+    /** Returns the number of operating system threads, including those of the JVM and of native libraries. */
+    public long threads() throws IOException {
+        return countEntries("task");
+    }
+
+    public long fileDescriptors() throws IOException {
+        return countEntries("fd");
+    }
+
+    private long countEntries(String directory) throws IOException {
+        long sum = 0;
+        for (long pid : pids) {
+            try (Stream<Path> entries = Files.list(Path.of("/proc", Long.toString(pid), directory))) {
+                sum += entries.count();
+            }
+        }
+        return sum;
     }
 
     private long statusBytes(String field) throws IOException {
