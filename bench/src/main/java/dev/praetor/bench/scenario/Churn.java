@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for leaks. It constantly replaces applications on a cluster from {@code init}, and requires every agent's resources
@@ -23,11 +25,19 @@ public final class Churn {
     private static final int AGENTS = DefaultCluster.SERVERS + CLIENTS;
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(30);
 
-    /** Outlasts the 15 minutes of a tombstone, and the time that the caches need to fill. */
+    /** Outlasts the 15 minutes of a tombstone. */
     private static final Duration WARM_UP = Duration.ofMinutes(25);
 
+    /** Enough to fill the caches. On a machine that cannot keep up, this extends the warm-up. */
+    private static final long WARM_UP_APPLICATIONS = 10_000;
+
     /** Each third of the time after the warm-up must contain a whole cycle of every cache and log. */
-    private static final Duration MIN_DURATION = WARM_UP.plusMinutes(45);
+    private static final Duration MIN_JUDGED_TIME = Duration.ofMinutes(45);
+
+    /** The same in applications, which drive the cycles. */
+    private static final long MIN_JUDGED_APPLICATIONS = 15_000;
+
+    private static final Duration MIN_DURATION = WARM_UP.plus(MIN_JUDGED_TIME);
 
     private static final List<String> SETTINGS =
             List.of("history { max_age = \"10m\", max_bytes = 1048576 }", "replica_check_interval = \"5m\"");
@@ -35,6 +45,13 @@ public final class Churn {
     private final DefaultCluster cluster;
     private final List<ChurnSamples> agents;
     private final List<Measurement> results = new ArrayList<>();
+
+    /** Null until the warm-up is over. */
+    private @Nullable Progress warmUpEnd;
+
+    private Progress previous = new Progress(Duration.ZERO, 0, 0);
+
+    private record Progress(Duration time, long applications, long cpuMicros) {}
 
     private Churn(DefaultCluster cluster) {
         this.cluster = cluster;
@@ -65,11 +82,13 @@ public final class Churn {
     private boolean run(Duration duration) throws IOException {
         long firstTerm = term();
         long firstCpu = cpuMicros();
+        previous = new Progress(Duration.ZERO, 0, firstCpu);
         ChurnLoad load = new ChurnLoad(cluster);
         try (load) {
             for (Duration time = SAMPLE_INTERVAL; time.compareTo(duration) <= 0; time = time.plus(SAMPLE_INTERVAL)) {
                 load.sleepUntil(time);
-                if (time.equals(WARM_UP)) {
+                if (warmUpEnd == null && time.compareTo(WARM_UP) >= 0 && load.started() >= WARM_UP_APPLICATIONS) {
+                    warmUpEnd = new Progress(time, load.started(), cpuMicros());
                     System.err.println("  the warm-up is over");
                     agents.forEach(ChurnSamples::endWarmUp);
                 }
@@ -91,9 +110,16 @@ public final class Churn {
 
     private void sample(Duration time, ChurnLoad load) throws IOException {
         long seconds = time.toSeconds();
+        Progress now = new Progress(time, load.started(), cpuMicros());
         System.err.printf(
-                "%6d s  started %d of %d applications, %d failed requests%n",
-                seconds, load.started(), seconds * ChurnLoad.RATE, load.failures());
+                Locale.ROOT,
+                "%6d s  started %d of %d applications, %d failed requests, %.2f cores%n",
+                seconds,
+                now.applications(),
+                seconds * ChurnLoad.RATE,
+                load.failures(),
+                (now.cpuMicros() - previous.cpuMicros()) * 1e3 / SAMPLE_INTERVAL.toNanos());
+        previous = now;
         for (int agent = 0; agent < AGENTS; agent++) {
             try {
                 System.err.printf(
@@ -110,7 +136,7 @@ public final class Churn {
         }
     }
 
-    /** Returns false if a resource did not level off. */
+    /** Returns false if a resource did not level off, or if a run that was long enough had too little load to tell. */
     private boolean judge(Duration duration) {
         for (int agent = 0; agent < AGENTS; agent++) {
             System.err.println("  grew most on " + ChurnSamples.name(agent) + ": "
@@ -120,6 +146,13 @@ public final class Churn {
             System.err.println("  NO VERDICT on resources: the run is too short. Use -endurance="
                     + MIN_DURATION.toSeconds() + " or more");
             return true;
+        }
+        if (warmUpEnd == null
+                || duration.minus(warmUpEnd.time()).compareTo(MIN_JUDGED_TIME) < 0
+                || previous.applications() - warmUpEnd.applications() < MIN_JUDGED_APPLICATIONS) {
+            System.err.println(
+                    "  NO VERDICT on resources: the load fell behind. Use a longer run or a quieter machine");
+            return false;
         }
         List<Outcome> outcomes = agents.stream().map(ChurnSamples::judge).toList();
         outcomes.forEach(outcome -> results.addAll(outcome.results()));

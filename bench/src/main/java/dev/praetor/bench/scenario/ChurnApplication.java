@@ -129,6 +129,8 @@ final class ChurnApplication implements Closeable {
             watch.receive().requireOk();
         }
         call(client, Requests.delete(key));
+        // Deleting the token first would end the remaining watches before they are abandoned.
+        close();
         if (!expires) {
             write(client, "/v1/session/destroy/" + session, "");
             cluster.call(server, Requests.delete("/v1/acl/token/" + accessor));

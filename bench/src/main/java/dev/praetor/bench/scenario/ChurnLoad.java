@@ -11,19 +11,24 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Starts applications at a fixed rate, and stops the oldest for each new one. Nothing is retried. Thread-safe. */
 final class ChurnLoad implements Closeable {
 
-    /** Applications per second. The warm-up of {@link Churn} is long enough to fill the caches at this rate. */
+    /** Applications per second. */
     static final int RATE = 8;
 
     private static final int LIVE = 64;
     private static final int CONCURRENCY = 16;
     private static final int MAX_PRINTED_FAILURES = 50;
 
+    /** An application that is later than this is skipped, because catching up would saturate a busy machine. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(2);
+
     private final DefaultCluster cluster;
+    private final long startNanos = System.nanoTime();
     private final AtomicLong started = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
 
@@ -31,7 +36,6 @@ final class ChurnLoad implements Closeable {
     private final Queue<ChurnApplication> live = new ArrayDeque<>();
 
     private final OpenLoop loop;
-    private volatile boolean closed;
 
     ChurnLoad(DefaultCluster cluster) {
         this.cluster = cluster;
@@ -39,7 +43,7 @@ final class ChurnLoad implements Closeable {
     }
 
     private void replace(long number) {
-        if (closed) {
+        if (System.nanoTime() - startNanos - TimeUnit.SECONDS.toNanos(number) / RATE > MAX_DELAY.toNanos()) {
             return;
         }
         try {
@@ -95,10 +99,10 @@ final class ChurnLoad implements Closeable {
         loop.sleepUntil(elapsed);
     }
 
-    /** Waits for the requests in flight, and drops any backlog. The live applications stay in the cluster. */
+    /** Waits for the requests in flight. The live applications stay in the cluster. */
     @Override
     public void close() throws IOException {
-        closed = true;
+
         loop.close();
         synchronized (this) {
             for (ChurnApplication application : live) {
