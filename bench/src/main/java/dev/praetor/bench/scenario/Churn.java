@@ -29,13 +29,13 @@ public final class Churn {
     private static final Duration WARM_UP = Duration.ofMinutes(25);
 
     /** Enough to fill the caches. On a machine that cannot keep up, this extends the warm-up. */
-    private static final long WARM_UP_APPLICATIONS = 10_000;
+    private static final long WARM_UP_APPLICATIONS = 5_000;
 
     /** Each third of the time after the warm-up must contain a whole cycle of every cache and log. */
     private static final Duration MIN_JUDGED_TIME = Duration.ofMinutes(45);
 
     /** The same in applications, which drive the cycles. */
-    private static final long MIN_JUDGED_APPLICATIONS = 15_000;
+    private static final long MIN_JUDGED_APPLICATIONS = 8_000;
 
     private static final Duration MIN_DURATION = WARM_UP.plus(MIN_JUDGED_TIME);
 

@@ -21,10 +21,10 @@ final class ChurnApplication implements Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Pattern ID = Pattern.compile("\"ID\": ?\"([\\w-]{36})\"");
 
-    /** Tokens and policies are padded to about 2 KB, so that they fill the ACL caches during the warm-up. */
-    private static final String TOKEN_DESCRIPTION = "x".repeat(1500);
+    /** Tokens and policies are padded to about 4 KB, so that they fill the ACL caches during the warm-up. */
+    private static final String TOKEN_DESCRIPTION = "x".repeat(3500);
 
-    private static final int PADDING_RULES = 40;
+    private static final int PADDING_RULES = 60;
 
     /** One in this many applications leaves its token, session and lock to expire. Odd, to cover both client agents. */
     private static final int EXPIRE_EVERY = 5;
@@ -129,10 +129,12 @@ final class ChurnApplication implements Closeable {
             watch.receive().requireOk();
         }
         call(client, Requests.delete(key));
+        if (!expires) {
+            write(client, "/v1/session/destroy/" + session, "");
+        }
         // Deleting the token first would end the remaining watches before they are abandoned.
         close();
         if (!expires) {
-            write(client, "/v1/session/destroy/" + session, "");
             cluster.call(server, Requests.delete("/v1/acl/token/" + accessor));
         }
         cluster.call(server, Requests.delete("/v1/acl/policy/" + policy));

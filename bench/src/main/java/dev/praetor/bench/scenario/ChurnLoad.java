@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicLong;
 final class ChurnLoad implements Closeable {
 
     /** Applications per second. */
-    static final int RATE = 8;
+    static final int RATE = 4;
 
     private static final int LIVE = 64;
-    private static final int CONCURRENCY = 16;
+    private static final int CONCURRENCY = 8;
     private static final int MAX_PRINTED_FAILURES = 50;
 
     /** An application that is later than this is skipped, because catching up would saturate a busy machine. */
