@@ -31,6 +31,7 @@ public final class SocketErrors {
         reasons.put("reset", "connection reset by peer");
         reasons.put("broken pipe", "broken pipe");
         reasons.put("connection timed out", "connection timed out");
+        reasons.put("too many open files", "too many open files");
         return reasons;
     }
 
@@ -40,6 +41,14 @@ public final class SocketErrors {
             return reasonWithoutMessage(cause);
         }
         String text = String.valueOf(cause.getMessage());
+        Throwable inner = cause.getCause();
+        // Netty wraps the failure to open a socket in exceptions that omit the reason.
+        if (inner != null && text.startsWith("Unable to create Channel")) {
+            while (inner.getCause() != null) {
+                inner = inner.getCause();
+            }
+            return reason(inner);
+        }
         String lower = text.toLowerCase(Locale.ROOT);
         for (Map.Entry<String, String> known : REASONS.entrySet()) {
             if (lower.contains(known.getKey())) {

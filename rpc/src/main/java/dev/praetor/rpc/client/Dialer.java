@@ -131,8 +131,14 @@ public final class Dialer {
         connecting.addListener(done -> {
             Channel channel = connecting.channel();
             if (!done.isSuccess()) {
-                channel.close();
-                listener.failed(DialErrors.of(source, address, done.cause()));
+                // Netty has closed the channel. Without a free file descriptor, there is none, and this is another
+                // thread.
+                Runnable fail = () -> listener.failed(DialErrors.of(source, address, done.cause()));
+                if (loop.inEventLoop() || loop.isShuttingDown()) {
+                    fail.run();
+                } else {
+                    loop.execute(fail);
+                }
                 return;
             }
             // The server may have closed the connection before this listener was added. A TLS handler on a closed

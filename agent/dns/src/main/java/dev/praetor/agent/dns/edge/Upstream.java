@@ -58,6 +58,10 @@ final class Upstream {
                     .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_BYTES));
         }
         ChannelFuture connecting = bootstrap.connect(Dial.destination(server));
+        if (connecting.cause() != null) {
+            // Without a free file descriptor, the channel has no event loop.
+            return Reply.failed(new IOException("cannot reach " + server));
+        }
         Channel channel = connecting.channel();
         Future<?> deadline = channel.eventLoop()
                 .schedule(
