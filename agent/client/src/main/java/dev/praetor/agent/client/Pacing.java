@@ -23,6 +23,14 @@ final class Pacing {
     /** Leaves DNS the time to detect an outage before a resolver's timeout. */
     private static final Duration MAX_JITTER = Duration.ofMillis(1500);
 
+    /** Up to this size, the servers can accept a handshake from every agent within a few seconds. */
+    private static final int SMALL_DATACENTER = 1000;
+
+    private static final Duration SEARCH_DELAY_PER_MEMBER = Duration.ofNanos(200_000);
+
+    /** With its jitter, a search then comes about when a heartbeat is overdue, which also causes a handshake. */
+    private static final Duration MAX_SEARCH_DELAY = Duration.ofSeconds(3);
+
     private static final Duration MIN_PROBE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MAX_PROBE_INTERVAL = Duration.ofSeconds(30);
 
@@ -65,6 +73,14 @@ final class Pacing {
 
     long jitter() {
         return random.nextLong(perMember(JITTER_PER_MEMBER, MIN_JITTER, MAX_JITTER));
+    }
+
+    /** Returns how much longer an agent of a large datacenter waits before it opens connections to other servers. */
+    long searchDelay() {
+        long delay = Math.min(
+                SEARCH_DELAY_PER_MEMBER.toNanos() * (members.getAsInt() - SMALL_DATACENTER),
+                MAX_SEARCH_DELAY.toNanos());
+        return delay <= 0 ? 0 : delay + random.nextLong(delay);
     }
 
     /** Returns the time between routine probes of a server that has only parked calls. */

@@ -87,6 +87,9 @@ final class ServerWatch {
     /** The end of the current state, except {@code TRUSTED}. */
     private long dueAt;
 
+    /** Delays the end of {@code PROBING} in a large datacenter. */
+    private long earliestSearch;
+
     private long round;
     private long roundStart;
     private long lastProbeAt;
@@ -112,7 +115,8 @@ final class ServerWatch {
             long next = switch (state) {
                 case TRUSTED -> calls.any() ? Math.min(slowAt(calls, now), routineAt(calls)) : NEVER;
                 case DISTRUSTED -> calls.any() ? dueAt : NEVER;
-                case PROBING, SEARCHING, LEAVING -> dueAt;
+                case PROBING -> Math.max(dueAt, earliestSearch);
+                case SEARCHING, LEAVING -> dueAt;
             };
             if (next > now) {
                 return next;
@@ -157,7 +161,9 @@ final class ServerWatch {
             startRound(true, pacing.timeout(now), now);
         } else if (anyResponded()) {
             actions.reached(true);
+            return;
         }
+        earliestSearch = 0;
     }
 
     private void startRound(boolean full, long timeout, long now) {
@@ -173,6 +179,8 @@ final class ServerWatch {
         best = Condition.SILENT;
         bestServer = null;
         dueAt = now + timeout + pacing.jitter();
+        long delay = pacing.searchDelay();
+        earliestSearch = delay == 0 ? 0 : dueAt + delay;
         if (!actions.probeOwn(round, full)) {
             // If it counted as silent, calls would move from one leaderless server to the next, and never fail.
             own = last;

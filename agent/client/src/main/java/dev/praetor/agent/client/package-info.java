@@ -43,6 +43,10 @@
  * round-trip time and after each switch, and their jitter grows with the size of the datacenter. Afterward, {@code
  * ServerRebalancer} spreads the agents out again.
  *
+ * <p>A search that moves nobody still costs handshakes. Among thousands of agents, those would keep the servers slow, and
+ * start more searches. So beyond 1,000 agents, a search also waits for up to six seconds more, unless DNS must know whether
+ * any server responds.
+ *
  * <h2>What does not work</h2>
  *
  * Short timeouts turn overload into retries, and cannot apply to blocking queries. Gossip takes several seconds, and knows

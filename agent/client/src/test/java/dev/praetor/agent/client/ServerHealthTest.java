@@ -338,6 +338,42 @@ class ServerHealthTest {
         assertThat(sent(KvMethods.GET)).hasSize(calls.size() + fleet.size());
     }
 
+    @Test
+    void agentsOfALargeDatacenterContactNoOtherServerDuringAPauseOfThreeSeconds() {
+        servers.members = 15_000;
+        servers.injectEverywhere(Fault.FROZEN);
+        Call read = read(agent);
+        advance(3000);
+        servers.injectEverywhere(Fault.NONE);
+        advance(10_000);
+
+        assertThat(read.outcome).isEqualTo("ok");
+        assertThat(servers.requests).map(Request::server).containsOnly(first);
+    }
+
+    @Test
+    void agentsOfALargeDatacenterStillLeaveAFrozenServerBeforeASessionEnds() {
+        servers.members = 100_000;
+        servers.inject(first, Fault.FROZEN);
+        Call renewal = send(SessionMethods.RENEW);
+        advance(8500);
+
+        assertThat(renewal.outcome).isEqualTo("ok");
+    }
+
+    @Test
+    void dnsLearnsOfAnOutageInALargeDatacenterBeforeAResolverTimesOut() {
+        servers.members = 100_000;
+        servers.injectEverywhere(Fault.FROZEN);
+        read(agent);
+        advance(500);
+        List<Outcome<Boolean>> outcomes = new ArrayList<>();
+        agent.health.anyResponds().whenDone(outcomes::add);
+        advance(2700);
+
+        assertThat(outcomes).containsExactly(new Outcome.Success<>(false));
+    }
+
     @ParameterizedTest
     @SeedSource(count = 20)
     void oneFaultyServerAtATimeFailsNoRead(long seed) {
