@@ -105,7 +105,8 @@ final class SyncFaultTest {
             threads.shutdownNow();
             watchers.forEach(watcher -> watcher.connection.close());
         }
-        assertThat(watchers).allSatisfy(watcher -> assertThat(watcher.seen).contains(0, 1).doesNotContain(Watcher.MIXED));
+        assertThat(watchers)
+                .allSatisfy(watcher -> assertThat(watcher.seen).contains(0, 1).doesNotContain(Watcher.MIXED));
     }
 
     private static long lastLogIndex(Cluster cluster, ServerProcess server) throws IOException {
