@@ -290,7 +290,10 @@ record ServerCore(
 
     @Override
     public void close() {
-        FinalHandover.run(node.consensus());
+        // A server without a port runs in a test, where stopping it simulates a crash.
+        if (network != null) {
+            FinalHandover.run(node.consensus());
+        }
         stop(node, network, migration);
     }
 

@@ -105,7 +105,10 @@ final class MemoryPool implements Pool {
 
     @Override
     public Reply<Void> event(String name, byte[] payload, boolean coalesce) {
-        return local.event(name, payload, coalesce);
+        // The delivery needs both locks, and the pool's must come first.
+        synchronized (gossip) {
+            return local.event(name, payload, coalesce);
+        }
     }
 
     @Override
