@@ -62,7 +62,8 @@ final class Applications implements AfterEachCallback {
 
     /** Registers an instance that responds with a text and the path that it received. */
     Registration instance(PraetorClient client, Service service, String text) throws IOException {
-        return client.services().register(service.port(server(exchange -> text + exchange.getRequestURI())));
+        return closeLater(
+                client.services().register(service.port(server(exchange -> text + exchange.getRequestURI()))));
     }
 
     @Override

@@ -185,8 +185,8 @@ final class CloudClientsTest {
                 "spring.cloud.consul.port=" + server.getHttpPort(),
                 "spring.cloud.consul.discovery.catalog-services-watch.enabled=false");
 
-        await().until(() ->
-                shop.getBean(DiscoveryClient.class).getInstances("orders").size() == 1);
+        DiscoveryClient discovery = shop.getBean(DiscoveryClient.class);
+        await().untilAsserted(() -> assertThat(discovery.getInstances("orders")).hasSize(1));
         assertThat(shop.getBeanNamesForType(DiscoveryClient.class)).noneMatch(name -> name.startsWith("praetor"));
         assertThat(shop.getBeanNamesForType(ReactiveDiscoveryClient.class))
                 .noneMatch(name -> name.startsWith("praetor"));
