@@ -1,4 +1,4 @@
-# Turns the server StatefulSet of Consul's Helm chart into temporary Praetor standbys. See docs/kubernetes.md.
+# Turns the server StatefulSet of Consul's Helm chart into temporary Praetor standbys. See docs/operate/setup/kubernetes.md.
 # The pods keep the chart's labels, so that its Services select them, and share its ConfigMaps and Secrets.
 {apiVersion, kind, metadata: {name: "praetor-standby", namespace: .metadata.namespace}, spec}
 | .spec.selector.matchLabels.migration = "standby"

@@ -1,4 +1,4 @@
-# Recommended values for Consul's Helm chart: three servers with TLS, gossip encryption and ACLs. See docs/kubernetes.md.
+# Recommended values for Consul's Helm chart: three servers with TLS, gossip encryption and ACLs. See docs/operate/setup/kubernetes.md.
 global:
   name: consul
   # Replace this with the image in your registry.

@@ -1,5 +1,5 @@
 # Agent configuration. The service reads every .hcl and .json file in this directory in alphabetical order.
-# Check them with `praetor validate /etc/praetor`. The production guide is /usr/share/doc/praetor/docs/operate.md.
+# Check them with `praetor validate /etc/praetor`. The production guide is /usr/share/doc/praetor/docs/operate/setup/cluster.md.
 #
 # As installed, this is a client agent that has not joined a cluster. To set up a cluster with TLS, gossip encryption
 # and ACLs, run one of these commands and then restart the service:

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Builds the command line that starts a program in its own process group (see docs/decisions.md). Accesses the file
+ * Builds the command line that starts a program in its own process group (see docs/internals/decisions.md). Accesses the file
  * system.
  */
 final class Launcher {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Spring Cloud Consul and python-consul register with the servers through HAProxy, as in docs/agentless.md. */
+/** Spring Cloud Consul and python-consul register with the servers through HAProxy, as in docs/develop/agentless.md. */
 @Tag("slow")
 final class AgentlessClientsTest {
 

@@ -168,10 +168,12 @@ final class ClientSnippetsTest {
                 }
             }
         }
-        String[] manual =
-                Files.readString(Executable.root().resolve("docs/java.md")).split("```java\n", -1);
-        for (int i = 1; i < manual.length; i++) {
-            examples.add(new Example("java.md, " + i, manual[i].substring(0, manual[i].indexOf("```")), false));
+        for (String page : List.of("client", "keys", "services", "configuration", "locks")) {
+            String[] manual = Files.readString(Executable.root().resolve("docs/develop/java/" + page + ".md"))
+                    .split("```java\n", -1);
+            for (int i = 1; i < manual.length; i++) {
+                examples.add(new Example(page + ".md, " + i, manual[i].substring(0, manual[i].indexOf("```")), false));
+            }
         }
         return examples;
     }

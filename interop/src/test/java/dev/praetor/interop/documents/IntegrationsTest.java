@@ -1,6 +1,5 @@
 package dev.praetor.interop.documents;
 
-import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.cloud.IsolatedScript;
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs real tools with the policies, settings and commands of {@code docs/integrations.md}, against a server from
+ * Runs real tools with the policies, settings and commands of {@code docs/develop/integrations}, against a server from
  * {@code init} and a client agent from {@code join}. Each tool's scenario is a script in the {@code integrations} resources.
  */
 @Tag("slow")
@@ -60,9 +59,11 @@ final class IntegrationsTest {
         return binary;
     }
 
-    /** Writes the page's files, and its commands to {@code commands.txt}. Only the configuration directory differs. */
+    /** Writes the pages' files, and their commands to {@code commands.txt}. Only the configuration directory differs. */
     static void extractPage(Path directory) throws IOException {
-        String page = Files.readString(Executable.root().resolve("docs/integrations.md"))
+        String page = ManualRun.selected("integrations")
+                .getFirst()
+                .text()
                 .replace("/etc/praetor/", directory.resolve("client") + "/");
         List<String> commands = new ArrayList<>();
         for (Block block : Block.of(page)) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Runs all commands of a page and reports those that exit with a nonzero status or print unexpected output. */
@@ -24,12 +25,19 @@ final class PageRun {
      */
     static void check(String name, String page, Path directory, BiPredicate<String, String> matches)
             throws IOException, InterruptedException {
-        run(name, page, false, directory, matches);
+        run(line -> name + ":" + line, page, false, directory, matches);
     }
 
-    /** Runs a page on a client agent of a cluster from {@code init} and {@code join}. Its server is {@code s1}. */
-    static void checkOnCluster(String name, String page, Path directory) throws IOException, InterruptedException {
-        run(name, page, true, directory, ExpectedOutput::matchesIgnoringNumbers);
+    /**
+     * Runs pages of the manual. In the mode {@code cluster}, they run on a client agent of a cluster from {@code init}
+     * and {@code join}, whose server is {@code s1}.
+     */
+    static void check(ManualRun run, Path directory) throws IOException, InterruptedException {
+        boolean cluster = run.mode().equals("cluster");
+        if (cluster || run.pages().stream().anyMatch(page -> page.startsWith("docs/mesh/"))) {
+            installEnvoy(directory);
+        }
+        run(run::locate, run.text(), cluster, directory, ExpectedOutput::matchesIgnoringNumbers);
     }
 
     /** Puts Envoy on the {@code PATH} of the page that runs in the directory. */
@@ -46,7 +54,7 @@ final class PageRun {
     }
 
     private static void run(
-            String name, String page, boolean cluster, Path directory, BiPredicate<String, String> matches)
+            IntFunction<String> location, String page, boolean cluster, Path directory, BiPredicate<String, String> matches)
             throws IOException, InterruptedException {
         assumeTrue(
                 Terminal.isAvailable(),
@@ -74,8 +82,8 @@ final class PageRun {
             Block.Command command = commands.get(at);
             Terminal.Result result = results.get(at);
             if (result.status() != 0 || !matches.test(command.expectedOutput(), result.output())) {
-                problems.add("%s:%d: $ %s\nexit %d, printed:\n%s\n"
-                        .formatted(name, command.line(), command.text(), result.status(), result.output()));
+                problems.add("%s: $ %s\nexit %d, printed:\n%s\n"
+                        .formatted(location.apply(command.line()), command.text(), result.status(), result.output()));
             }
         }
         assertThat(problems).as(() -> "\n" + String.join("\n", problems)).isEmpty();

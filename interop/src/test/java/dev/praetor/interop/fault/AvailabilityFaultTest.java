@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the promise of {@code docs/failure-modes.md}, with default settings and both kinds of client agent. */
+/** Checks the promise of {@code docs/operate/failures/failure-modes.md}, with default settings and both kinds of client agent. */
 @LongRun
 @Tag("slow")
 final class AvailabilityFaultTest {

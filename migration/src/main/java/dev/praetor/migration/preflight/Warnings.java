@@ -82,7 +82,7 @@ public final class Warnings {
                         "Vault's AWS login sets " + Names.join(params)
                                 + ", so Praetor may sign as another AWS identity than Consul",
                         "Bind that identity to the role in Vault too; see \"Log in with an AWS identity\" in"
-                                + " docs/mesh.md"));
+                                + " docs/mesh/overview.md"));
     }
 
     /**

@@ -15,7 +15,7 @@ final class MetadataTest {
     void everyPropertyIsDescribedForIdesAndInTheManual() throws IOException {
         JsonNode metadata =
                 new JsonMapper().readTree(Path.of("target/classes/META-INF/spring-configuration-metadata.json"));
-        String manual = Files.readString(Path.of("../../docs/spring-boot.md"));
+        String manual = Files.readString(Path.of("../../docs/reference/spring-properties.md"));
 
         assertThat(metadata.get("properties").values())
                 .anyMatch(property -> property.get("name").asString().equals("praetor.service.tags"))

@@ -27,7 +27,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class ExamplesTest {
 
     private static final Path SOURCES = Path.of("src/main/java/dev/praetor/testing");
-    private static final Path PAGE = Path.of("../../docs/testing.md");
+    private static final Path PAGE = Path.of("../../docs/develop/java/testing.md");
 
     private static final String SNIPPET_START = "{@snippet lang = java :\n";
     private static final Pattern CODE_BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

@@ -23,7 +23,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Permanently removes a service instance (see docs/decisions.md). The removal mark is written before the catalog entry
+ * Permanently removes a service instance (see docs/internals/decisions.md). The removal mark is written before the catalog entry
  * is deleted, so an agent that syncs in between finds the mark instead of re-registering the service.
  */
 final class InstanceRemoval {

@@ -29,10 +29,10 @@ public final class ServerKeys {
     public static final Key<Boolean> READ_REPLICA = KEYS.flag("read_replica", false, "ReadReplica")
             .alias("non_voting_server")
             .scope(Scope.LOCAL)
-            .doc("Runs the server as a [read replica](../redundancy.md), which never votes.");
+            .doc("Runs the server as a [read replica](../operate/setup/redundancy.md), which never votes.");
     public static final Key<Boolean> MIGRATE_FROM_CONSUL = KEYS.flag("migration.from_consul", false)
             .scope(Scope.LOCAL)
-            .doc("Starts a new server as a standby that can [take over](../moving.md) from Consul's servers.");
+            .doc("Starts a new server as a standby that can [take over](../migrate/overview.md) from Consul's servers.");
     public static final Key<Duration> SERVER_REJOIN_AGE_MAX = KEYS.duration(
                     "server_rejoin_age_max", ofDays(7), "ServerRejoinAgeMax")
             .scope(Scope.LOCAL)
@@ -45,7 +45,7 @@ public final class ServerKeys {
             .scope(Scope.LOCAL)
             .nonPositive(NonPositive.ZERO)
             .inDev(Duration.ZERO)
-            .doc("Interval between [comparisons of the servers' states](../replica-check.md)"
+            .doc("Interval between [comparisons of the servers' states](../operate/maintenance/replica-check.md)"
                     + " while this server leads. 0 turns the automatic ones off.");
     public static final Key<Integer> RAFT_MULTIPLIER = RELOADABLE
             .integer("performance.raft_multiplier", 5)
@@ -100,11 +100,11 @@ public final class ServerKeys {
     public static final Key<String> REDUNDANCY_ZONE_TAG = KEYS.text(
                     "autopilot.redundancy_zone_tag", "", "AutopilotRedundancyZoneTag")
             .seed(SET_AUTOPILOT)
-            .doc("The `node_meta` key that names a server's [redundancy zone](../redundancy.md).");
+            .doc("The `node_meta` key that names a server's [redundancy zone](../operate/setup/redundancy.md).");
     public static final Key<Duration> HEARTBEAT_TIMEOUT = RELOADABLE
             .duration("heartbeat_timeout", HeartbeatTimings.DEFAULT.timeout())
             .scope(Scope.CLUSTER)
-            .doc("Time within which a dead [agent without gossip](../without-gossip.md) turns critical. From 5s to"
+            .doc("Time within which a dead [agent without gossip](../operate/setup/without-gossip.md) turns critical. From 5s to"
                     + " 10m.");
     public static final Key<Duration> FAILED_NODE_AFTER = RELOADABLE
             .duration("cleanup.failed_node_after", CleanupSettings.DEFAULT.failedNodeAfter())
@@ -119,7 +119,7 @@ public final class ServerKeys {
     public static final Key<List<Map<String, Object>>> KEY_RULES = RELOADABLE
             .objects("key_rules", Kind.OBJECTS)
             .scope(Scope.CLUSTER)
-            .doc("[Syntax checks and size limits](../key-rules.md) for KV prefixes.");
+            .doc("[Syntax checks and size limits](../develop/key-rules.md) for KV prefixes.");
     public static final Key<String> RULE_PREFIX = RELOADABLE
             .text("key_rules[].prefix", "")
             .scope(Scope.CLUSTER)
@@ -140,7 +140,7 @@ public final class ServerKeys {
     public static final Key<Long> HISTORY_MAX_BYTES = KEYS.number("history.max_bytes", HISTORY.maxBytes())
             .inDev(HistorySettings.IN_MEMORY.maxBytes())
             .scope(Scope.LOCAL)
-            .doc("Size limit for each of the journal's [three groups](../history.md#retention). At least 64 KiB.");
+            .doc("Size limit for each of the journal's [three groups](../operate/maintenance/history-retention.md). At least 64 KiB.");
     public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = RELOADABLE
             .strings(HistorySettings.EXCLUDE_PREFIXES, HISTORY.excludePrefixes())
             .scope(Scope.CLUSTER)
@@ -149,7 +149,7 @@ public final class ServerKeys {
             .object("snapshot_agent", Kind.ANY)
             .secret()
             .scope(Scope.CLUSTER)
-            .doc("Configures [scheduled snapshots](../backups.md).");
+            .doc("Configures [scheduled snapshots](../operate/maintenance/scheduled-snapshots.md).");
 
     private ServerKeys() {}
 }
