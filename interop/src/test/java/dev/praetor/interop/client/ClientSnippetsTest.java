@@ -168,12 +168,23 @@ final class ClientSnippetsTest {
                 }
             }
         }
-        for (String page : List.of("client", "keys", "services", "configuration", "locks")) {
-            String[] manual = Files.readString(Executable.root().resolve("docs/develop/java/" + page + ".md"))
-                    .split("```java\n", -1);
-            for (int i = 1; i < manual.length; i++) {
-                examples.add(new Example(page + ".md, " + i, manual[i].substring(0, manual[i].indexOf("```")), false));
+        try (Stream<Path> files = Files.list(Executable.root().resolve("docs/develop/java"))) {
+            // The test library's ExamplesTest runs the examples of testing.md.
+            for (Path page :
+                    files.filter(file -> !file.endsWith("testing.md")).sorted().toList()) {
+                examples.addAll(examplesOnPage(page));
             }
+        }
+        return examples;
+    }
+
+    private static List<Example> examplesOnPage(Path page) throws IOException {
+        String[] parts = Files.readString(page).split("```java\n", -1);
+        assertThat(parts).as("%s has an example", page).hasSizeGreaterThan(1);
+        List<Example> examples = new ArrayList<>();
+        for (int i = 1; i < parts.length; i++) {
+            String code = parts[i].substring(0, parts[i].indexOf("```"));
+            examples.add(new Example(page.getFileName() + ", " + i, code, false));
         }
         return examples;
     }
