@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import { RESULTS } from './support/directories';
 
-// Benchmarks the web UI: `npm run bench`. CONTRIBUTING.md explains the results.
+// Benchmarks the web UI: `npm run bench`. bench/README.md describes the scenarios.
 export default defineConfig({
     globalSetup: './support/executable.ts',
     testDir: 'bench',

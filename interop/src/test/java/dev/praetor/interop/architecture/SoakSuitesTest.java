@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class SoakSuitesTest {
 
     @Test
-    void contributingGuideListsExactlyTheSuitesThatTheGateOmits() throws IOException {
+    void manualListsExactlyTheSuitesThatTheGateOmits() throws IOException {
         List<String> tagged = new ArrayList<>();
         try (Stream<Path> files = Files.walk(Executable.root().resolve("interop/src/test/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -25,8 +25,8 @@ final class SoakSuitesTest {
                 }
             }
         }
-        String section = Files.readString(Executable.root().resolve("CONTRIBUTING.md"))
-                .split("### Suites outside the gate", 2)[1]
+        String section = Files.readString(Executable.root().resolve("docs/internals/continuous-integration.md"))
+                .split("## Suites outside the gate", 2)[1]
                 .split("\n#", 2)[0];
 
         assertThat(Pattern.compile("`(\\w+Test)`").matcher(section).results().map(name -> name.group(1)))
