@@ -170,7 +170,7 @@ final class CommandNames {
     };
 
     /** The subcommands that Praetor adds to groups of Consul's free edition. */
-    private static final Set<String> EXTENSIONS = Set.of(
+    static final Set<String> EXTENSIONS = Set.of(
             "connect explain",
             "connect proxies",
             "kv status",

@@ -8,6 +8,7 @@ import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.ScopeFlags;
 import dev.praetor.cli.command.GroupCommand;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Generates the command reference from the help texts. */
 final class CommandsPageTest {
 
+    private static final String PAGE = "docs/reference/commands.md";
     private static final Pattern SECOND_FORM = Pattern.compile("\\s+Only in Praetor:\\n\\n(?= +Usage:)");
     private static final Pattern OPTIONS = Pattern.compile("(?m)^(?:HTTP API|Command) Options$");
     private static final Pattern FLAG = Pattern.compile("(?m)^( {2}| {4})(-[\\w-]+)(=<.+>)?((?:\\n {5}.*)+)");
@@ -45,7 +47,17 @@ final class CommandsPageTest {
                 .filter(line -> line.startsWith(" "))
                 .forEach(line -> page.append(line.replaceFirst(" +(\\S+) +(.*)", "| [`$1`](#$1) | $2 |\n")));
         descendants("").forEach(name -> page.append(section(name)));
-        GeneratedFile.check("docs/reference/commands.md", page.toString());
+        GeneratedFile.check(PAGE, page.toString());
+    }
+
+    @Test
+    void pageListsExactlyTheSubcommandsThatConsulLacks() throws IOException {
+        String list = Files.readString(GeneratedFile.root().resolve(PAGE))
+                .split("lacks these subcommands:", 2)[1]
+                .split("\n\n", 2)[0];
+
+        assertThat(Pattern.compile("`([^`]+)`").matcher(list).results().map(name -> name.group(1)))
+                .containsExactlyInAnyOrderElementsOf(CommandNames.EXTENSIONS);
     }
 
     private static Stream<String> descendants(String parent) {

@@ -12,7 +12,8 @@ public final class RpcKeys {
 
     public static final Key<Double> RATE = RELOADABLE
             .decimal("limits.rpc_rate", -1, "RPCRateLimit")
-            .doc("RPCs per second that this agent may [send](#rate-limits). 0 or less means no limit.");
+            .doc("RPCs per second that this agent may [send](../operate/setup/rate-limits.md). 0 or less means no"
+                    + " limit.");
     public static final Key<Long> MAX_BURST =
             RELOADABLE.number("limits.rpc_max_burst", 1000, "RPCMaxBurst").doc("Burst size for `limits.rpc_rate`.");
     public static final Key<Duration> CLIENT_TIMEOUT = RELOADABLE
@@ -63,7 +64,7 @@ public final class RpcKeys {
                     + " while no server responds.");
     public static final Key<Double> ENTRY_FETCH_RATE = RELOADABLE
             .decimal("cache.entry_fetch_rate", Double.POSITIVE_INFINITY, "Cache.EntryFetchRate")
-            .doc("[Fetches](#rate-limits) per second for each entry in the agent cache.");
+            .doc("[Fetches](../operate/setup/rate-limits.md) per second for each entry in the agent cache.");
     public static final Key<Long> ENTRY_FETCH_MAX_BURST = RELOADABLE
             .number("cache.entry_fetch_max_burst", 2, "Cache.EntryFetchMaxBurst")
             .doc("Burst size for `cache.entry_fetch_rate`.");

@@ -31,6 +31,7 @@ class SettingsPageTest {
             group.keys().stream().map(SettingsPageTest::row).distinct().forEach(page::append);
             page.append('\n');
         }
+        page.append(clusterSettings());
         page.append("## Ignored and rejected settings\n\n| handling | settings |\n|---|---|\n");
         for (KeyGroup group : AllKeys.UNSUPPORTED) {
             page.append(cells(group.title(), outermostNames(group.keys())));
@@ -42,6 +43,25 @@ class SettingsPageTest {
             }
         }
         GeneratedFile.check(PAGE, page.toString());
+    }
+
+    private static String clusterSettings() {
+        return """
+                ## Settings that the cluster owns
+
+                These settings have the scope `cluster`.
+                [Change one on any server](../operate/maintenance/cluster-settings.md), and the others inherit it.
+
+                """
+                + AllKeys.SUPPORTED.stream()
+                        .flatMap(group -> group.keys().stream())
+                        .filter(key -> key.scope() == Scope.CLUSTER)
+                        .map(Key::name)
+                        .filter(name -> !name.contains("[]"))
+                        .sorted()
+                        .map(name -> "- " + code(name) + "\n")
+                        .collect(joining())
+                + "\n";
     }
 
     @Test
