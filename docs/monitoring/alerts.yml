@@ -1,4 +1,4 @@
-# Prometheus alert rules for Praetor. See ../monitoring.md.
+# Prometheus alert rules for Praetor. See docs/operate/monitoring/alerts.md.
 #
 # The rules assume one scrape job per datacenter, and agents with telemetry.disable_hostname = true.
 groups:
@@ -45,7 +45,7 @@ groups:
           severity: critical
         annotations:
           summary: "The servers of {{ $labels.job }} belong to {{ $value }} Raft clusters"
-          description: See "Servers belong to different Raft clusters" in troubleshooting.md.
+          description: See docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters.
 
       - alert: PraetorReplicaDiffers
         expr: max by (job, server, table) (consul_praetor_replica_differs) > 0
@@ -53,7 +53,7 @@ groups:
           severity: critical
         annotations:
           summary: "The table {{ $labels.table }} on {{ $labels.server }} differed from other servers"
-          description: Run "praetor operator raft verify" to see whether it was repaired, and see replica-check.md.
+          description: Run "praetor operator raft verify" to see whether it was repaired, and see docs/operate/maintenance/replica-check.md#when-a-server-differs.
 
       - alert: PraetorDiskStalled
         expr: consul_praetor_storage_stalled == 1
@@ -61,7 +61,7 @@ groups:
           severity: critical
         annotations:
           summary: "The disk of {{ $labels.instance }} has stalled"
-          description: See "A disk hangs" in failure-modes.md.
+          description: See docs/operate/failures/disks.md#a-disk-hangs.
 
       - alert: PraetorDataDamaged
         expr: consul_praetor_storage_damaged == 1
@@ -70,7 +70,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot repair its Raft data"
-          description: Start the other servers. If they are gone for good, see "Damaged files" in recovery.md.
+          description: Start the other servers. If they are gone for good, see docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from.
 
       - alert: PraetorDataSetAside
         expr: consul_praetor_storage_catching_up + consul_praetor_storage_set_aside > 0
@@ -116,7 +116,7 @@ groups:
           severity: warning
         annotations:
           summary: "The state of {{ $labels.job }} uses more than 75% of its quota"
-          description: Delete data or raise the heap of the servers. See "State store quota" in monitoring.md.
+          description: Delete data or raise the heap of the servers. See docs/operate/maintenance/quota.md.
 
       - alert: PraetorStoreFull
         expr: max by (job) (consul_state_size_bytes / consul_state_quota_bytes) > 0.98
@@ -125,7 +125,7 @@ groups:
           severity: critical
         annotations:
           summary: "The state store of {{ $labels.job }} is full, so writes that add data fail"
-          description: Delete data or raise the heap of the servers. See "State store quota" in monitoring.md.
+          description: Delete data or raise the heap of the servers. See docs/operate/maintenance/quota.md.
 
       - alert: PraetorFrequentElections
         expr: sum by (job) (increase(consul_raft_state_candidate[1h])) > 5
@@ -170,7 +170,7 @@ groups:
           severity: warning
         annotations:
           summary: "The service mesh root certificate of {{ $labels.job }} has less than 30 days left"
-          description: See "Rotate the root" in mesh.md.
+          description: See docs/mesh/certificates.md#rotate-the-root.
 
       - alert: PraetorLongGcPause
         expr: consul_runtime_max_gc_pause_ns > 300e6
@@ -197,7 +197,7 @@ groups:
           severity: warning
         annotations:
           summary: "DNS on {{ $labels.instance }} reaches no server, so its results may list failed instances"
-          description: Run "praetor doctor" on that agent, and do not restart it. See local-reads.md.
+          description: Run "praetor doctor" on that agent, and do not restart it. See docs/operate/failures/dns-outage.md.
 
       - alert: PraetorRegistrationBlocked
         expr: >-

@@ -1,4 +1,5 @@
-# Turns the server StatefulSet of Consul's Helm chart into temporary Praetor standbys. See docs/operate/setup/kubernetes.md.
+# Turns the server StatefulSet of Consul's Helm chart into temporary Praetor standbys.
+# See docs/migrate/kubernetes.md#without-an-outage.
 # The pods keep the chart's labels, so that its Services select them, and share its ConfigMaps and Secrets.
 {apiVersion, kind, metadata: {name: "praetor-standby", namespace: .metadata.namespace}, spec}
 | .spec.selector.matchLabels.migration = "standby"

@@ -1,4 +1,5 @@
-# Recommended values for Consul's Helm chart: three servers with TLS, gossip encryption and ACLs. See docs/operate/setup/kubernetes.md.
+# Recommended values for Consul's Helm chart: three servers with TLS, gossip encryption and ACLs.
+# See docs/operate/setup/kubernetes.md#install-with-the-helm-chart.
 global:
   name: consul
   # Replace this with the image in your registry.

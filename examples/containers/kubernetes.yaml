@@ -1,4 +1,5 @@
-# Three servers on three nodes, with TLS, gossip encryption and ACLs. Run kubernetes-secrets.sh first; see docs/operate/setup/kubernetes.md.
+# Three servers on three nodes, with TLS, gossip encryption and ACLs. Run kubernetes-secrets.sh first.
+# See docs/operate/setup/kubernetes.md#install-with-the-manifest.
 
 # Applications use this Service, at https://praetor-api:8501. It lists only the servers that know a leader.
 apiVersion: v1

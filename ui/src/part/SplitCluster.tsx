@@ -23,8 +23,9 @@ export function SplitCluster(): JSX.Element | null {
         <div class="error" role="alert">
             <strong>The servers belong to {clusters} different Raft clusters and hold different data.</strong>
             <p>
-                Run <code>praetor members</code> to list them, then follow “Servers belong to different Raft clusters”
-                in the troubleshooting guide.
+                Run <code>praetor members</code> to list them, then follow{' '}
+                <code>docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters</code> in the
+                manual.
             </p>
         </div>
     );

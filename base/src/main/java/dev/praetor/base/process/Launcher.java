@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Builds the command line that starts a program in its own process group (see docs/internals/decisions.md). Accesses the file
- * system.
+ * Builds the command line that starts a program in its own process group
+ * (docs/internals/decisions.md#child-processes-run-in-their-own-groups). Accesses the file system.
  */
 final class Launcher {
 

@@ -17,7 +17,7 @@ public final class SplitClusterWarning {
     public static String of(String count, List<List<String>> servers) {
         String names = servers.stream().map(cluster -> " " + cluster).collect(Collectors.joining());
         return "WARNING: The servers belong to " + count + " different Raft clusters" + (names.isEmpty() ? "" : ":")
-                + names + ". Each cluster has its own leader and data. See \"Servers belong to different Raft"
-                + " clusters\" in troubleshooting.md.";
+                + names + ". Each cluster has its own leader and data. See"
+                + " docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters.";
     }
 }

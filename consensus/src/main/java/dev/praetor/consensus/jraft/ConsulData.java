@@ -42,13 +42,14 @@ public final class ConsulData {
             throw new ConsensusStartException(
                     raft + " holds Consul's Raft data, which Praetor cannot read; refusing to start without that data."
                             + " Save a snapshot with Consul, move that directory aside, and restore the snapshot in"
-                            + " Praetor (see docs/migrate/overview.md)",
+                            + " Praetor (see docs/migrate/snapshot.md)",
                     null);
         }
         LOG.atWarn()
                 .addKeyValue("path", raft)
-                .log("ignoring Consul's Raft data, because this server has its own; if data is missing, migrate"
-                        + " it with a snapshot (see docs/migrate/overview.md), and otherwise move that directory aside");
+                .log("ignoring Consul's Raft data, because this server has its own; if data is missing, migrate it"
+                        + " with a snapshot (see docs/migrate/snapshot.md), and otherwise move that directory"
+                        + " aside");
     }
 
     private static boolean hasFiles(Path directory) {

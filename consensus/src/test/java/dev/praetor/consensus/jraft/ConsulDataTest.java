@@ -33,7 +33,7 @@ final class ConsulDataTest {
             assertThatThrownBy(() -> new DurableNode(data.resolve("consensus")))
                     .isInstanceOf(ConsensusStartException.class)
                     .hasMessageStartingWith(data.resolve("raft") + " holds Consul's Raft data")
-                    .hasMessageContaining("docs/migrate/overview.md");
+                    .hasMessageContaining("docs/migrate/snapshot.md");
         }
     }
 

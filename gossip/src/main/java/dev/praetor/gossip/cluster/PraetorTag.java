@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * The gossip tag that distinguishes Praetor agents, both servers and clients, from real Consul agents
- * (docs/decisions.md, "A Praetor agent says so in gossip"). Consul ignores the tag, and API responses omit it.
+ * (docs/internals/decisions.md#a-praetor-agent-says-so-in-gossip). Consul ignores the tag, and API responses omit it.
  */
 public final class PraetorTag {
 

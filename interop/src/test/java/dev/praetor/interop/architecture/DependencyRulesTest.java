@@ -178,6 +178,6 @@ final class DependencyRulesTest {
     static final ArchRule packagesHaveNoCycles = slices().matching("dev.praetor.(**)")
             .should()
             .beFreeOfCycles()
-            // The client's factory method; see decisions.md.
+            // The client's factory method; see docs/internals/decisions.md#the-client-shares-no-code-with-the-server.
             .ignoreDependency("dev.praetor.client.PraetorClient", "dev.praetor.client.core.ClientBuilder");
 }

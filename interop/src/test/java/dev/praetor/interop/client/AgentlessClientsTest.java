@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Spring Cloud Consul and python-consul register with the servers through HAProxy, as in docs/develop/agentless.md. */
+/**
+ * Spring Cloud Consul and python-consul register with the servers through HAProxy, as in
+ * docs/develop/agentless.md#behind-a-load-balancer.
+ */
 @Tag("slow")
 final class AgentlessClientsTest {
 

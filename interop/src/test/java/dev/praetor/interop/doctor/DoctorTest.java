@@ -123,7 +123,7 @@ final class DoctorTest {
         eventually(() -> assertThat(dns.addresses("s1.node.consul")).startsWith("127."));
         server.close();
         assertThat(dns.addresses("s1.node.consul")).startsWith("127.");
-        client.doctor().finds(Problem.NO_SERVER_KNOWN, "Rejoin a client agent");
+        client.doctor().finds(Problem.NO_SERVER_KNOWN, "docs/operate/failures/rebuild.md#rejoin-a-client-agent");
         assertThat(client.doctor(narrow).run("doctor").output()).contains("403", "operator:read");
         assertThat(client.doctor("unknown").run("doctor").output())
                 .contains("503", "Cannot check the token", "Start the servers");
@@ -402,7 +402,7 @@ final class DoctorTest {
 
         rotate(doctor, 2, "1m").assertSuccess();
         s1.setClockError(Duration.ofDays(3));
-        Fix expired = doctor.finds(Problem.CA_EXPIRED, "Rebuild from a snapshot");
+        Fix expired = doctor.finds(Problem.CA_EXPIRED, "docs/operate/failures/rebuild.md");
         Path snapshot = directory.resolve("backup.snap");
         expired.runWith(snapshot);
         s1.close();

@@ -246,7 +246,7 @@ final class SingleServerDoctorTest {
             doctor.prepare("connect", "ca", "set-config", "-config-file=" + config);
 
             server.setClockError(Duration.ofDays(21));
-            Fix expired = doctor.finds(Problem.MESH_CA_INVALID, "Rotate the root");
+            Fix expired = doctor.finds(Problem.MESH_CA_INVALID, "docs/mesh/certificates.md#rotate-the-root");
             expired.runWith(Files.writeString(config, """
                 {"Provider": "consul", "Config": {"PrivateKeyType": "ec", "PrivateKeyBits": 384}}
                 """));

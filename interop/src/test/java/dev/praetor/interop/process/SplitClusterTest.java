@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two servers that each bootstrapped a cluster meet in one gossip pool, and troubleshooting.md's fix merges them. */
+/**
+ * Two servers that each bootstrapped a cluster meet in one gossip pool, and are merged as in
+ * docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters.
+ */
 @Tag("slow")
 final class SplitClusterTest {
 

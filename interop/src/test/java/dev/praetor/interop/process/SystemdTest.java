@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the agent reports its state to the service manager (sd_notify(3); docs/start/install.md). */
+/** Checks that the agent reports its state to the service manager (sd_notify(3); docs/operate/setup/systemd.md). */
 @Tag("slow")
 final class SystemdTest {
 

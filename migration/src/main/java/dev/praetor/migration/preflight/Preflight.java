@@ -15,7 +15,7 @@ public final class Preflight {
     private static final Set<Integer> TESTED_SIZES = Set.of(1, 3, 5);
     private static final Set<String> TESTED_CA_PROVIDERS = Set.of("consul", "vault");
 
-    private static final String USE_SNAPSHOT = "migrate with a snapshot (see docs/migrate/overview.md)";
+    private static final String USE_SNAPSHOT = "migrate with a snapshot (see docs/migrate/snapshot.md)";
 
     private Preflight() {}
 

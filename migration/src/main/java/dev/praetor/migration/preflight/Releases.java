@@ -36,7 +36,7 @@ record Releases(List<LanAgent> local, List<LanAgent> federated) {
             return Finding.fail(
                     ID,
                     "A takeover needs Consul " + OLDEST_SERVER + " or later on the servers " + Names.join(oldServers),
-                    "Upgrade them, or migrate with a snapshot (see docs/migrate/overview.md)");
+                    "Upgrade them, or migrate with a snapshot (see docs/migrate/snapshot.md)");
         }
         List<String> oldClients = describe(agent -> !runsAtLeast(agent, OLDEST_CLIENT));
         if (!oldClients.isEmpty()) {

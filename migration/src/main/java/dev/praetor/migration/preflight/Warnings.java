@@ -81,8 +81,8 @@ public final class Warnings {
                         "ca",
                         "Vault's AWS login sets " + Names.join(params)
                                 + ", so Praetor may sign as another AWS identity than Consul",
-                        "Bind that identity to the role in Vault too; see \"Log in with an AWS identity\" in"
-                                + " docs/mesh/overview.md"));
+                        "Bind that identity to the role in Vault too; see"
+                                + " docs/mesh/vault-ca.md#log-in-with-an-aws-identity"));
     }
 
     /**

@@ -17,7 +17,7 @@ public record Advice(Situation situation) {
     private static final String AFTER_OUTAGE = "Wait until the cluster accepts writes again, and repeat this check";
     private static final String LEAVE_DEV_MODE =
             "A dev agent is for development only. For production, create a cluster with: praetor init";
-    private static final String REJOIN = "see \"Rejoin a client agent\" in recovery.md";
+    private static final String REJOIN = "see docs/operate/failures/rebuild.md#rejoin-a-client-agent";
 
     public List<Finding> findings(List<Observation> observations) {
         return observations.stream().map(this::finding).toList();
@@ -45,7 +45,8 @@ public record Advice(Situation situation) {
                         + ". A server resumes when its disk does; start it if it has exited";
             case DATA_DAMAGED ->
                 "Start the other servers, so that " + names
-                        + " can copy their data. If they are gone for good, see \"Damaged files\" in recovery.md";
+                        + " can copy their data. If they are gone for good, see"
+                        + " docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from";
             case DATA_SET_ASIDE ->
                 "Check the disk of " + names
                         + ". Once the repair is complete, delete the directories consensus/damaged-* in data_dir";
@@ -94,23 +95,27 @@ public record Advice(Situation situation) {
                                 + " raft recover";
             case RECOVERY_BLOCKED ->
                 subjects.isEmpty()
-                        ? "Keep the servers' data directories, and see \"When a lost server returns\" in recovery.md"
+                        ? "Keep the servers' data directories, and see"
+                                + " docs/operate/failures/lost-quorum.md#when-a-lost-server-returns"
                         : "Keep the surviving servers' data directories, and start " + names
-                                + ". If that is impossible, see \"Errors and automation\" in recovery.md";
+                                + ". If that is impossible, see"
+                                + " docs/operate/failures/lost-quorum.md#errors-and-automation";
             case NO_LEADER -> "Wait for the election. If it does not end, read the servers' logs";
             case SERVERS_NOT_CHECKED ->
                 situation.consulIsInCharge()
                         ? "Check Consul's servers with: praetor operator autopilot state. To replace them, see"
-                                + " moving.md"
+                                + " docs/migrate/overview.md"
                         : "Repeat this check on a server with the current release of Praetor";
-            case VOTERS_DOWN -> "Start " + names + ". If that is impossible, see \"Replacing a server\" in operate.md";
+            case VOTERS_DOWN ->
+                "Start " + names + ". If that is impossible, see docs/operate/maintenance/replace-server.md";
             case TOO_FEW_SERVERS -> addServers();
             case REPLICA_DIFFERS ->
                 write("Wait for the automatic repair of " + names + "; its log says if none is possible."
                         + " Then run: praetor operator raft verify");
             case REPLICAS_DISPUTED ->
                 write("Start any stopped servers, finish any upgrade, and run: praetor operator raft verify. If no"
-                        + " majority agrees, see \"When no majority agrees\" in replica-check.md");
+                        + " majority agrees, see"
+                        + " docs/operate/maintenance/replica-check.md#when-no-majority-agrees");
             case VERSIONS_DIFFER -> "Finish the upgrade one server at a time; check each with: praetor version";
             case UPGRADE_UNFINISHED ->
                 write("Once you no longer need to downgrade the servers, run: praetor operator finish-upgrade");
@@ -144,8 +149,8 @@ public record Advice(Situation situation) {
             // Without a leader, a server may be behind the others, and a restarted one does not apply its log.
             case CA_EXPIRED ->
                 "Check the clock. If it is right, keep the servers running, and run on each: praetor snapshot save"
-                        + " -stale FILE. Keep their data directories, and use the snapshot with the highest index for"
-                        + " \"Rebuild from a snapshot\" in recovery.md";
+                    + " -stale FILE. Keep their data directories, and rebuild the cluster from the snapshot with the"
+                    + " highest index; see docs/operate/failures/rebuild.md";
             case CA_ROTATION_UNFINISHED ->
                 write(
                         subjects.isEmpty()
@@ -156,13 +161,14 @@ public record Advice(Situation situation) {
                 write("Start each server. If one is gone for good, revoke it, as in: praetor force-leave -prune "
                         + first(subjects));
             case MESH_CA_INVALID ->
-                write("Check the clocks. If they are right, put a new CA configuration in a file (see \"Rotate the"
-                        + " root\" in mesh.md), and run: praetor connect ca set-config -config-file FILE"
-                        + " -force-without-cross-signing");
+                write("Check the clocks. If they are right, put a new CA configuration in a file (see"
+                        + " docs/mesh/certificates.md#rotate-the-root), and run:"
+                        + " praetor connect ca set-config -config-file FILE -force-without-cross-signing");
 
             case TLS_NOT_REQUIRED ->
                 secure("Install certificates, set " + String.join(" and ", subjects)
-                        + ", and restart; see \"Enable TLS on a running cluster\" in manual-setup.md");
+                        + ", and restart; see"
+                        + " docs/operate/security/manual-tls.md#enable-tls-on-a-running-cluster");
             case GOSSIP_UNENCRYPTED ->
                 secure("Create a key with: praetor keygen. Set it as encrypt on every agent, and restart them");
             case GOSSIP_ENCRYPTION_OPTIONAL ->
@@ -266,7 +272,7 @@ public record Advice(Situation situation) {
                 situation.is(Fact.ENROLLED)
                         ? "Run at least three servers; add one with: praetor join-token create -server"
                         : "Run at least three servers; start another with this cluster in retry_join, and without"
-                                + " bootstrap. See \"Three servers\" in manual-setup.md");
+                                + " bootstrap. See docs/operate/setup/manual.md#three-servers");
     }
 
     private String enableAcls() {

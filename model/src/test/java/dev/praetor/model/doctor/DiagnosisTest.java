@@ -98,7 +98,7 @@ class DiagnosisTest {
                         .finding(seen(problem))
                         .fix();
                 if (fix.matches("(?i).*(empty|erase|praetor join( |$)).*")
-                        || (facts.contains(Fact.SERVER) && fix.contains("Rejoin"))
+                        || (facts.contains(Fact.SERVER) && fix.contains("#rejoin-a-client-agent"))
                         || (!facts.contains(Fact.ENROLLED) && fix.matches(".*(join-token|setup dns).*"))
                         || leaderless.matches(
                                 ".*(join-token|setup dns|ca rotate|set-config|acl bootstrap|migrate run).*")) {

@@ -9,9 +9,9 @@ import java.util.List;
 
 /**
  * Finds the real Consul servers in this datacenter. Their Raft log is incompatible, so while one is present a Praetor
- * server does not bootstrap, add peers or advertise itself as a server (docs/decisions.md, "A Praetor agent says so in
- * gossip"). A failed foreign server still counts because it may return; a server that left does not. An
- * established cluster ignores them; see {@link Advertisement}. Pure.
+ * server does not bootstrap, add peers or advertise itself as a server
+ * (docs/internals/decisions.md#a-praetor-agent-says-so-in-gossip). A failed foreign server still counts because it may
+ * return; a server that left does not. An established cluster ignores them; see {@link Advertisement}. Pure.
  */
 public final class ForeignServers {
 

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Accepts only Praetor servers as Raft peers, and none while a real Consul server is in the datacenter
- * (docs/decisions.md, "A Praetor agent says so in gossip"), unless the cluster is established.
+ * (docs/internals/decisions.md#a-praetor-agent-says-so-in-gossip), unless the cluster is established.
  *
  * @param datacenter the local datacenter
  */

@@ -79,7 +79,7 @@ final class ForkWatch implements PoolListener {
             if (survey.statuses().stream().anyMatch(status -> verdict().isOutdatedBy(id, status.raft()))) {
                 loop.wake();
                 throw new RpcException("it has newer Raft data than this server, which seems to run on an old copy of"
-                        + " its data directory (see \"Old copies\" in recovery.md)");
+                        + " its data directory (see docs/operate/failures/damaged-files.md#old-copies)");
             }
             return survey.reports().isEmpty() && survey.outdated().isEmpty()
                     ? Reply.failed(new RpcException("it has Raft data, but has not reported its status yet"))

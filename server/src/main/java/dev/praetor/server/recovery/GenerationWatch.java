@@ -246,8 +246,8 @@ final class GenerationWatch implements PoolListener {
                                     .limit(MAX_LOGGED_WITNESSES)
                                     .collect(Collectors.joining(",")))
                     .log("gossip reports that the cluster was recovered from lost quorum, but no recovered server"
-                            + " responds; this server will not vote or accept writes (see \"When a lost server"
-                            + " returns\" in recovery.md)");
+                            + " responds; this server will not vote or accept writes (see"
+                            + " docs/operate/failures/lost-quorum.md#when-a-lost-server-returns)");
         } else if (wasIsolated && !isolated) {
             LOG.info("this server takes part in Raft again");
         }

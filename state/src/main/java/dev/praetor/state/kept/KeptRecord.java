@@ -7,7 +7,8 @@ import dev.praetor.state.table.RowCodec;
 
 /**
  * A snapshot record for a feature that is not implemented. It is stored verbatim and written back unchanged. Once the
- * feature exists, its records move to their own table (docs/decisions.md).
+ * feature exists, its records move to their own table
+ * (docs/internals/decisions.md#a-restore-is-a-sequence-of-log-commands).
  *
  * @param type the snapshot record type (wire-rpc.md section 8.2)
  * @param key the ID or name, unique within the type

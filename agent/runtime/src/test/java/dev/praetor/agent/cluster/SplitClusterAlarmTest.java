@@ -67,7 +67,9 @@ class SplitClusterAlarmTest {
         server("lost", original, MemberStatus.ALIVE);
         timers.advance(SplitClusterAlarm.INTERVAL);
         assertThat(reports).containsExactly("[lost] [recovered]");
-        assertThat(fixes.getFirst()).contains("When a lost server returns").doesNotContain("choose");
+        assertThat(fixes.getFirst())
+                .contains("docs/operate/failures/lost-quorum.md#when-a-lost-server-returns")
+                .doesNotContain("choose");
         assertThat(alarm.clusters()).isEqualTo(2);
     }
 

@@ -154,7 +154,7 @@ public final class ForkGuard implements RequestScreen, Forks {
                     .addKeyValue("term", request.term())
                     .addKeyValue("reason", reason)
                     .log("rejecting a leader with a conflicting Raft log; one of the two servers may run on an old copy"
-                            + " of its data directory (see \"Old copies\" in recovery.md)");
+                            + " of its data directory (see docs/operate/failures/damaged-files.md#old-copies)");
         }
         // An old copy may not know the other servers' addresses, so it cannot wait for a comparison with them.
         if (isOutvoted() && now - since > LASTING.toNanos()) {

@@ -105,8 +105,8 @@ public final class Repair implements RequestScreen {
                     .addKeyValue("reason", reason)
                     .log("cannot repair the Raft data, because no leader with a quorum of healthy servers has"
                             + " contacted this server; nothing was changed. Start the other servers. If too many are"
-                            + " gone for good, run \"praetor operator raft recover\" on a healthy one (see \"Damaged"
-                            + " files\" in recovery.md)");
+                            + " gone for good, run \"praetor operator raft recover\" on a healthy one (see"
+                            + " docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from)");
             timers.schedule(REMINDER_INTERVAL, this::remind);
         }
     }

@@ -12,7 +12,7 @@ import org.rocksdb.Status;
 public final class Remedies {
     public static final String REBUILD = "; nothing was changed. If no other server has the data, keep this data"
         + " directory, start with an empty one and run \"snapshot restore\" on a backup or on a file in recovery/ (see"
-        + " \"Damaged files\" in recovery.md)";
+        + " docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from)";
 
     private static final String ENVIRONMENT =
             "; check the disk's free space, the permissions and the limit on open files, and start again";

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Fails syncs or simulates a full disk. The server must exit rather than continue without its log (decisions.md), and
- * must start again once the disk recovers.
+ * Fails syncs or simulates a full disk. The server must exit rather than continue without its log
+ * (docs/internals/decisions.md#raft-storage-is-praetors-own), and must start again once the disk recovers.
  */
 record BrokenDisk(Victim victim, boolean full) implements Nemesis {
 

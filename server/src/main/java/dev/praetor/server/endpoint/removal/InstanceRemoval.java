@@ -23,8 +23,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Permanently removes a service instance (see docs/internals/decisions.md). The removal mark is written before the catalog entry
- * is deleted, so an agent that syncs in between finds the mark instead of re-registering the service.
+ * Permanently removes a service instance (docs/internals/decisions.md#removal-markers-reach-a-live-agent). The
+ * removal mark is written before the catalog entry is deleted, so an agent that syncs in between finds the mark instead
+ * of re-registering the service.
  */
 final class InstanceRemoval {
 
