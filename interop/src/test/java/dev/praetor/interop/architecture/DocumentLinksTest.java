@@ -1,80 +1,168 @@
 package dev.praetor.interop.architecture;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.Executable;
+import dev.praetor.interop.documents.ManualRun;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every relative link in the manual points to an existing file and heading, and the index is complete. */
+/** Every relative link in a Markdown file resolves, and every page of the manual is in the index and is tested. */
 final class DocumentLinksTest {
 
-    private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```");
-    private static final Pattern LINK = Pattern.compile("]\\(([\\w./-]*)(?:#([\\w-]+))?\\)");
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final String INDEX = "docs/README.md";
+    private static final Pattern EXTERNAL = Pattern.compile("[a-z][a-z+.-]*:.*");
+
+    private static final String SAMPLE_PAGE = """
+        # Keys
+        ## Limits
+        ## Limits
+        ## `kv get` and [TTLs](kv.md), in 1.2
+        1. A step:
+
+           ```sh
+           # Comment
+           ```
+        """;
 
     @Test
     void everyLinkResolves() throws IOException {
-        Path root = Executable.root();
-        List<Path> pages = new ArrayList<>();
-        for (String directory : List.of("", "docs", "docs/reference", "spec", "bench")) {
-            try (Stream<Path> files = Files.list(root.resolve(directory))) {
-                files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
-            }
-        }
-        List<String> links = new ArrayList<>();
-        List<String> broken = new ArrayList<>();
-        for (Path page : pages) {
-            Matcher link = LINK.matcher(prose(page).replaceAll("`[^`\\n]*`", ""));
-            while (link.find()) {
-                Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-                links.add(link.group());
-                if (!Files.exists(target)
-                        || (link.group(2) != null && !anchors(target).contains(link.group(2)))) {
-                    broken.add(root.relativize(page) + ": " + link.group());
-                }
-            }
-        }
-        assertThat(links).isNotEmpty();
-        assertThat(broken).isEmpty();
+        ProjectFiles project = new ProjectFiles(Executable.root());
+
+        assertThat(project.page(INDEX).targets()).isNotEmpty();
+        assertThat(brokenLinks(project)).isEmpty();
     }
 
     @Test
     void indexListsEveryPage() throws IOException {
-        Path manual = Executable.root().resolve("docs");
-        Path index = manual.resolve("README.md");
-        List<Path> listed = LINK.matcher(prose(index))
-                .results()
-                .map(link -> manual.resolve(link.group(1)))
-                .toList();
-        try (Stream<Path> files = Files.walk(manual)) {
-            assertThat(files.filter(file -> file.toString().endsWith(".md") && !file.equals(index)))
-                    .as("pages that docs/README.md must link to")
-                    .isNotEmpty()
-                    .isSubsetOf(listed);
+        assertThat(unlistedPages(new ProjectFiles(Executable.root())))
+                .as("pages without a table row in %s", INDEX)
+                .isEmpty();
+    }
+
+    @Test
+    void everyPageWithCommandsIsInARun() throws IOException {
+        assertThat(untestedPages(ManualRun.all()))
+                .as("pages with runnable commands that manual-runs.txt does not list")
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[a](missing.md)",
+                "[a](KV.md)",
+                "[a](/docs/deep/er/kv.md)",
+                "[a](../../../../outside.md)",
+                "[a](kv.md#missing)",
+                "[a](kv.md#limits-2)",
+                "[a](kv.md#comment)",
+                "[a](#missing)",
+                "[a](../../alerts.yml#anchor)",
+                "[wrapped\ntext](missing.md \"Title\")",
+                "[`code`](missing.md) and `code`",
+                "An unpaired `\n\n[a](missing.md) `",
+                "![a](missing.png)",
+                "<img alt=\"a\" src=\"missing.png\">",
+                "[a][label]\n\n[label]: kv.md#missing",
+                "[a][undefined]",
+                "- Item\n\n  ```\n  code\n  ```\n\n[a](missing.md)"
+            })
+    void reportsBrokenLink(String text, @TempDir Path root) throws IOException {
+        assertThat(brokenLinks(sample(root, text))).singleElement().asString().startsWith("docs/deep/er/page.md: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[a](kv.md) [b](./kv.md#limits-1) [c](<kv.md> \"Title\")",
+                "[a](kv.md#kv-get-and-ttls-in-12)",
+                "[a](../../alerts.yml) [b](../) [c](https://example.com/missing.md)",
+                "[a][Label] and rows[0][1]\n\n[label]: kv.md#keys",
+                "`[a](missing.md)` and `` ` [a](missing.md) ``",
+                "<!-- run: echo [a](missing.md) -->",
+                "- Item\n\n    ~~~\n    [a](missing.md)\n    ~~~",
+                "````\n```\n[a](missing.md)\n```\n````"
+            })
+    void acceptsValidLinksAndCode(String text, @TempDir Path root) throws IOException {
+        assertThat(brokenLinks(sample(root, text))).isEmpty();
+    }
+
+    @Test
+    void reportsPageWithoutARowInTheIndex(@TempDir Path root) throws IOException {
+        String index = "Read [this](b/mentioned.md).\n\n| [Listed](a/listed.md) | [This](b/mentioned.md) too |";
+        ProjectFiles project =
+                ProjectFiles.create(root, Map.of(INDEX, index, "docs/a/listed.md", "", "docs/b/mentioned.md", ""));
+
+        assertThat(unlistedPages(project)).containsExactly("docs/b/mentioned.md");
+    }
+
+    @Test
+    void reportsPageWithCommandsOutsideAllRuns() throws IOException {
+        assertThat(untestedPages(List.of())).contains("README.md").doesNotContain(INDEX);
+    }
+
+    private static ProjectFiles sample(Path root, String text) throws IOException {
+        return ProjectFiles.create(
+                root, Map.of("docs/deep/er/page.md", text, "docs/deep/er/kv.md", SAMPLE_PAGE, "docs/alerts.yml", ""));
+    }
+
+    private static List<String> brokenLinks(ProjectFiles project) {
+        List<String> broken = new ArrayList<>();
+        for (String file : project.markdown()) {
+            if (file.contains("/src/test/resources/")) {
+                continue;
+            }
+            MarkdownPage page = project.page(file);
+            page.undefinedLabels().forEach(label -> broken.add(file + ": [" + label + "] is not defined"));
+            for (String target : page.targets()) {
+                String[] parts = URLDecoder.decode(target, UTF_8).split("#", 2);
+                if (!EXTERNAL.matcher(target).matches()
+                        && !project.has(resolve(file, parts[0]), parts.length > 1 ? parts[1] : "")) {
+                    broken.add(file + ": " + target);
+                }
+            }
         }
+        return broken;
     }
 
-    private static String prose(Path page) throws IOException {
-        return CODE.matcher(Files.readString(page)).replaceAll("");
-    }
-
-    /** The anchors that GitHub generates for a page's headings. */
-    private static List<String> anchors(Path page) throws IOException {
-        return HEADING.matcher(prose(page))
-                .results()
-                .map(heading -> heading.group(1)
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\w -]", "")
-                        .replace(' ', '-'))
+    /** Only the first link of a table row counts, because the site's navigation is built from those. */
+    private static List<String> unlistedPages(ProjectFiles project) {
+        Set<String> listed = project.read(INDEX)
+                .lines()
+                .filter(line -> line.startsWith("| ["))
+                .flatMap(row -> MarkdownPage.parse(row).targets().stream().limit(1))
+                .map(target -> resolve(INDEX, target))
+                .collect(toSet());
+        return project.markdown().stream()
+                .filter(file -> file.startsWith("docs/") && !file.equals(INDEX) && !listed.contains(file))
                 .toList();
+    }
+
+    private static List<String> untestedPages(List<ManualRun> runs) throws IOException {
+        Set<String> tested = runs.stream().flatMap(run -> run.pages().stream()).collect(toSet());
+        return new ProjectFiles(Executable.root())
+                .markdown().stream()
+                        .filter(file -> file.startsWith("docs/") || file.equals("README.md"))
+                        .filter(file -> !tested.contains(file) && ManualRun.hasCommands(file))
+                        .toList();
+    }
+
+    private static String resolve(String page, String path) {
+        return path.isEmpty()
+                ? page
+                : Path.of(page).resolveSibling(path).normalize().toString();
     }
 }
