@@ -15,7 +15,7 @@ updates:
       - dependency-name: com.alipay.sofa:jraft-core
       - dependency-name: org.rocksdb:rocksdbjni
   - package-ecosystem: npm
-    directories: [/ui, /interop/browser]
+    directories: [/ui, /interop/browser, /build/site]
     schedule:
       interval: weekly
     groups:

@@ -27,8 +27,9 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Runs the Playwright tests of the web UI in {@code interop/browser} and reports each as a test. Screenshots and
- * failure artifacts go to {@code interop/target/browser}. Needs the {@code browser} profile, Node and Chromium.
+ * Runs the Playwright tests of the web UI and the manual's site in {@code interop/browser}, and reports each as a test.
+ * Screenshots and failure artifacts go to {@code interop/target/browser}. Needs the {@code browser} profile, Node and
+ * Chromium.
  */
 @Tag("slow")
 class BrowserTest {

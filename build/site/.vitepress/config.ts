@@ -1,0 +1,37 @@
+import { slug } from 'github-slugger';
+import { defineConfig } from 'vitepress';
+import { checkLinks } from './links';
+import { renderLikeGitHub } from './markdown';
+import { sidebar } from './navigation';
+import { collectPages } from './pages';
+import { search } from './search';
+
+const base = process.env.PRAETOR_SITE_BASE ?? '/';
+
+export default defineConfig({
+    title: 'Praetor',
+    description: 'Service discovery, configuration and a service mesh. A drop-in replacement for Consul.',
+    base,
+    head: [['link', { rel: 'icon', href: `${base}icon.svg` }]],
+    srcDir: collectPages(),
+    outDir: 'target/site',
+    cacheDir: 'target/cache',
+    // Otherwise, every page embeds a copy of the navigation as JSON.
+    metaChunk: true,
+    // The built-in check skips anchors and the navigation.
+    ignoreDeadLinks: true,
+    buildEnd: ({ outDir }) => checkLinks(outDir, base),
+    markdown: { html: false, attrs: { disable: true }, anchor: { slugify: slug }, config: renderLikeGitHub },
+    themeConfig: {
+        logo: '/icon.svg',
+        nav: [
+            { text: 'All pages', link: '/docs/' },
+            { text: 'Changelog', link: '/CHANGELOG' },
+        ],
+        sidebar: sidebar(),
+        outline: [2, 3],
+        search: { provider: 'local', options: search },
+    },
+    // The search index is large, and loads only when a search starts.
+    vite: { build: { chunkSizeWarningLimit: 4096 } },
+});

@@ -1,0 +1,60 @@
+import { dirname, join } from 'node:path';
+import type { MarkdownEnv, MarkdownRenderer } from 'vitepress';
+import { pageOf } from './pages';
+
+/** Adapts VitePress to pages that are written for GitHub. */
+export function renderLikeGitHub(md: MarkdownRenderer): void {
+    md.disable('emoji');
+    hideComments(md);
+    linkToPages(md);
+    renderFences(md);
+    // Vue would evaluate `{{…}}`.
+    const render = md.render.bind(md);
+    md.render = (source, env) => render(source, env).replaceAll('{{', '&#123;&#123;');
+}
+
+/** HTML is disabled, so that `<name>` is text. Without this rule, comments would be text too. */
+function hideComments(md: MarkdownRenderer): void {
+    md.block.ruler.before(
+        'fence',
+        'comment',
+        (state, first, end, silent) => {
+            const text = (line: number) => state.getLines(line, line + 1, state.blkIndent, false).trim();
+            const isComment = text(first).startsWith('<!--');
+            if (isComment && !silent) {
+                state.line = first + 1;
+                while (state.line < end && !text(state.line - 1).includes('-->')) {
+                    state.line++;
+                }
+            }
+            return isComment;
+        },
+        { alt: ['paragraph', 'reference', 'blockquote'] },
+    );
+}
+
+function linkToPages(md: MarkdownRenderer): void {
+    md.core.ruler.push('pages', ({ tokens, env }) => {
+        for (const link of tokens.flatMap((token) => token.children ?? [])) {
+            const [, path, anchor = ''] = /^([^#:]+)(#.*)?$/.exec(link.attrGet('href') ?? '') ?? [];
+            if (path !== undefined) {
+                link.attrSet('href', `/${pageOf(join(dirname((env as MarkdownEnv).relativePath), path))}${anchor}`);
+            }
+        }
+    });
+}
+
+function renderFences(md: MarkdownRenderer): void {
+    const highlight = md.renderer.rules.fence;
+    md.renderer.rules.fence = (tokens, index, ...rest) => {
+        const token = tokens[index];
+        if (token === undefined || highlight === undefined) {
+            return '';
+        }
+        // The words after the language are for the tests. The highlighter does not know PromQL.
+        token.info = token.info.replace(/ .*/, '').replace('promql', 'text');
+        return token.info === 'mermaid'
+            ? `<MermaidDiagram source="${md.utils.escapeHtml(token.content)}" />`
+            : highlight(tokens, index, ...rest);
+    };
+}

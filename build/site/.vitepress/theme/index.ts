@@ -1,0 +1,22 @@
+import { onContentUpdated, type Theme } from 'vitepress';
+import DefaultTheme from 'vitepress/theme-without-fonts';
+import { MermaidDiagram } from './MermaidDiagram';
+import './style.css';
+
+/** The sidebar is several screens long. */
+function revealCurrentPage(): void {
+    const sidebar = document.querySelector('.VPSidebar');
+    const top = sidebar?.querySelector('.is-active')?.getBoundingClientRect().top;
+    if (top !== undefined && (top < 64 || top > innerHeight - 64)) {
+        sidebar?.scrollBy({ top: top - innerHeight / 2, behavior: 'instant' });
+    }
+}
+
+export default {
+    extends: DefaultTheme,
+    enhanceApp: ({ app }) => {
+        app.component('MermaidDiagram', MermaidDiagram);
+    },
+    // The theme opens the current section only after the content has been updated.
+    setup: () => onContentUpdated(() => requestAnimationFrame(revealCurrentPage)),
+} satisfies Theme;
