@@ -45,7 +45,7 @@ groups:
           severity: critical
         annotations:
           summary: "The servers of {{ $labels.job }} belong to {{ $value }} Raft clusters"
-          description: See docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters.
+          description: See docs/operate/failures/split-cluster.md#servers-belong-to-different-raft-clusters.
 
       - alert: PraetorReplicaDiffers
         expr: max by (job, server, table) (consul_praetor_replica_differs) > 0

@@ -24,7 +24,7 @@ export function SplitCluster(): JSX.Element | null {
             <strong>The servers belong to {clusters} different Raft clusters and hold different data.</strong>
             <p>
                 Run <code>praetor members</code> to list them, then follow{' '}
-                <code>docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters</code> in the
+                <code>docs/operate/failures/split-cluster.md#servers-belong-to-different-raft-clusters</code> in the
                 manual.
             </p>
         </div>

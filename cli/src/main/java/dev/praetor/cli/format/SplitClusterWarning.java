@@ -18,6 +18,6 @@ public final class SplitClusterWarning {
         String names = servers.stream().map(cluster -> " " + cluster).collect(Collectors.joining());
         return "WARNING: The servers belong to " + count + " different Raft clusters" + (names.isEmpty() ? "" : ":")
                 + names + ". Each cluster has its own leader and data. See"
-                + " docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters.";
+                + " docs/operate/failures/split-cluster.md#servers-belong-to-different-raft-clusters.";
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Spring Cloud Consul and python-consul register with the servers through HAProxy, as in
- * docs/develop/agentless.md#behind-a-load-balancer.
+ * docs/develop/server-load-balancer.md.
  */
 @Tag("slow")
 final class AgentlessClientsTest {

@@ -123,7 +123,7 @@ final class DoctorTest {
         eventually(() -> assertThat(dns.addresses("s1.node.consul")).startsWith("127."));
         server.close();
         assertThat(dns.addresses("s1.node.consul")).startsWith("127.");
-        client.doctor().finds(Problem.NO_SERVER_KNOWN, "docs/operate/failures/rebuild.md#rejoin-a-client-agent");
+        client.doctor().finds(Problem.NO_SERVER_KNOWN, "docs/operate/failures/client-agents.md#rejoin-a-client-agent");
         assertThat(client.doctor(narrow).run("doctor").output()).contains("403", "operator:read");
         assertThat(client.doctor("unknown").run("doctor").output())
                 .contains("503", "Cannot check the token", "Start the servers");

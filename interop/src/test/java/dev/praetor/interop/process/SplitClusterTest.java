@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two servers that each bootstrapped a cluster meet in one gossip pool, and are merged as in
- * docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters.
+ * docs/operate/failures/split-cluster.md#servers-belong-to-different-raft-clusters.
  */
 @Tag("slow")
 final class SplitClusterTest {

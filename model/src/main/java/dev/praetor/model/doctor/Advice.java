@@ -17,7 +17,7 @@ public record Advice(Situation situation) {
     private static final String AFTER_OUTAGE = "Wait until the cluster accepts writes again, and repeat this check";
     private static final String LEAVE_DEV_MODE =
             "A dev agent is for development only. For production, create a cluster with: praetor init";
-    private static final String REJOIN = "see docs/operate/failures/rebuild.md#rejoin-a-client-agent";
+    private static final String REJOIN = "see docs/operate/failures/client-agents.md#rejoin-a-client-agent";
 
     public List<Finding> findings(List<Observation> observations) {
         return observations.stream().map(this::finding).toList();
@@ -96,7 +96,7 @@ public record Advice(Situation situation) {
             case RECOVERY_BLOCKED ->
                 subjects.isEmpty()
                         ? "Keep the servers' data directories, and see"
-                                + " docs/operate/failures/lost-quorum.md#when-a-lost-server-returns"
+                                + " docs/operate/failures/split-cluster.md#when-a-lost-server-returns"
                         : "Keep the surviving servers' data directories, and start " + names
                                 + ". If that is impossible, see"
                                 + " docs/operate/failures/lost-quorum.md#errors-and-automation";

@@ -247,7 +247,7 @@ final class GenerationWatch implements PoolListener {
                                     .collect(Collectors.joining(",")))
                     .log("gossip reports that the cluster was recovered from lost quorum, but no recovered server"
                             + " responds; this server will not vote or accept writes (see"
-                            + " docs/operate/failures/lost-quorum.md#when-a-lost-server-returns)");
+                            + " docs/operate/failures/split-cluster.md#when-a-lost-server-returns)");
         } else if (wasIsolated && !isolated) {
             LOG.info("this server takes part in Raft again");
         }

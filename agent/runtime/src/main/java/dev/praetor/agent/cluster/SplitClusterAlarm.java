@@ -29,9 +29,9 @@ final class SplitClusterAlarm implements PoolListener {
     private static final String FIX = "choose the cluster to keep; stop all servers of the other clusters, remove"
             + " bootstrap from their configuration, move the consensus directory out of their data directories, and"
             + " start them again (see"
-            + " docs/operate/failures/troubleshooting.md#servers-belong-to-different-raft-clusters)";
+            + " docs/operate/failures/split-cluster.md#servers-belong-to-different-raft-clusters)";
     private static final String FIX_AFTER_RECOVERY = "the cluster was recovered from lost quorum; stop the servers that"
-            + " the recovery gave up (see docs/operate/failures/lost-quorum.md#when-a-lost-server-returns)";
+            + " the recovery gave up (see docs/operate/failures/split-cluster.md#when-a-lost-server-returns)";
 
     private final Supplier<List<Member>> members;
     private final Timers timers;

@@ -68,7 +68,7 @@ class SplitClusterAlarmTest {
         timers.advance(SplitClusterAlarm.INTERVAL);
         assertThat(reports).containsExactly("[lost] [recovered]");
         assertThat(fixes.getFirst())
-                .contains("docs/operate/failures/lost-quorum.md#when-a-lost-server-returns")
+                .contains("docs/operate/failures/split-cluster.md#when-a-lost-server-returns")
                 .doesNotContain("choose");
         assertThat(alarm.clusters()).isEqualTo(2);
     }
