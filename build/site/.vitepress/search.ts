@@ -37,10 +37,15 @@ export const search: DefaultTheme.LocalSearchOptions = {
             fuzzy: (term) => (term.length > 5 ? 1 : false),
             boost: { title: 4, titles: 2, text: 2 },
             boostTerm: (term) => (/[._-]/.test(term) ? 4 : 1),
-            boostDocument: (id: string, _term, section) => {
-                const isTop = (section?.titles as string[] | undefined)?.length === 0;
-                const isTask = /\/docs\/(start|develop|operate|mesh|migrate)\//.test(id);
-                return (isTop ? 1.5 : 1) * (isTask ? 1 : id.includes('/docs/reference/') ? 0.7 : 0.25);
+            boostDocument: (id: string, term, section) => {
+                // The first match applies. A setting's name leads to its definition.
+                const weights: [RegExp, number][] = [
+                    [/\/docs\/reference\/settings\./, term.includes('_') ? 3 : 0.7],
+                    [/\/docs\/(reference\/|operate\/upgrades\/\d)/, 0.7],
+                    [/\/docs\/(start|develop|operate|mesh|migrate)\//, 1],
+                ];
+                const isPageTop = (section?.titles as string[] | undefined)?.length === 0;
+                return (isPageTop ? 1.5 : 1) * (weights.find(([pages]) => pages.test(id))?.[1] ?? 0.25);
             },
         },
     },

@@ -33,7 +33,7 @@ export const MermaidDiagram = defineComponent({
                 startOnLoad: false,
                 theme: isDark.value ? 'dark' : 'neutral',
                 themeVariables: isDark.value ? { noteTextColor: '#fff' } : {},
-                sequence: { width: 110, actorMargin: 20, diagramMarginX: 8 },
+                sequence: { width: 110, actorMargin: 35, diagramMarginX: 8 },
             });
             svg.value = (await mermaid.render(`diagram-${count++}`, props.source)).svg;
         }
