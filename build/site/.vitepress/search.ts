@@ -33,14 +33,15 @@ export const search: DefaultTheme.LocalSearchOptions = {
                     : term.toLowerCase().replace(/(?<=[a-z]{2}[^s])s$/, ''),
         },
         searchOptions: {
-            prefix: (term) => term.length > 2,
+            prefix: (term) => term.length > 3,
             fuzzy: (term) => (term.length > 5 ? 1 : false),
+            weights: { prefix: 0.1, fuzzy: 0.2 },
             boost: { title: 4, titles: 2, text: 2 },
             boostTerm: (term) => (/[._-]/.test(term) ? 4 : 1),
             boostDocument: (id: string, term, section) => {
                 // The first match applies. A setting's name leads to its definition.
                 const weights: [RegExp, number][] = [
-                    [/\/docs\/reference\/settings\./, term.includes('_') ? 3 : 0.7],
+                    [/\/docs\/reference\/settings\./, term.includes('_') ? 4 : 0.7],
                     [/\/docs\/(reference\/|operate\/upgrades\/\d)/, 0.7],
                     [/\/docs\/(start|develop|operate|mesh|migrate)\//, 1],
                 ];
