@@ -98,7 +98,7 @@ record ClientCore(
                 config.queryTimes());
         LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, agent.blocking, random);
         String datacenter = config.node().datacenter();
-        ServerProbe probe = new ServerProbe(connectionPool, datacenter, time.clock());
+        ServerProbe probe = new ServerProbe(connectionPool, datacenter);
         Sample switches = agent.metrics.counter("client.server_switches");
         ServerHealth health = new ServerHealth(
                 servers,

@@ -62,7 +62,13 @@ public final class SimulatedAgent {
     private volatile boolean wasFailed;
     private volatile String error = "";
 
-    SimulatedAgent(Credentials credentials, Loops loops, TransportSecurity tls, Timers timers, RetryPacer retries) {
+    SimulatedAgent(
+            Credentials credentials,
+            Loops loops,
+            TransportSecurity tls,
+            Timers timers,
+            RetryPacer retries,
+            RetryPacer probes) {
         this.node = credentials.node();
         this.timers = timers;
         InetAddress address = address(credentials.number());
@@ -75,8 +81,8 @@ public final class SimulatedAgent {
                 new Responses());
         health = new ServerHealth(
                 sender,
-                new ServerProbe(connections, DATACENTER, Clock.SYSTEM),
-                new ServerHealth.Context(Clock.SYSTEM, timers, loops.of(0), random, () -> {}));
+                new ServerProbe(connections, DATACENTER),
+                new ServerHealth.Context(Clock.SYSTEM, probes, loops.of(0), random, () -> {}));
         hold = LeaderHold.ofClient(TIMES.hold(), retries, loops.of(0), random);
         Router router = new ClientRouter(new ServerClient(connections, health, TIMES, Clock.SYSTEM), hold);
         requests = new IdleRequests(node, credentials.token(), router, sender::members, timers);

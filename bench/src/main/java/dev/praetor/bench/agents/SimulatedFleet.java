@@ -46,6 +46,10 @@ public final class SimulatedFleet implements Closeable {
     private final Loops loops = Loops.create(1);
     private final Time time = Time.system();
     private final RetryPacer retries = new RetryPacer(time.timers(), loops.of(0));
+
+    /** A queue of its own, so that thousands of routine probes do not delay the heartbeats' retries. */
+    private final RetryPacer probes = new RetryPacer(time.timers(), loops.of(0));
+
     private final Queue<SimulatedAgent> agents = new ConcurrentLinkedQueue<>();
     private final AtomicInteger nextNumber = new AtomicInteger();
     private volatile boolean closed;
@@ -53,6 +57,7 @@ public final class SimulatedFleet implements Closeable {
     public SimulatedFleet() throws IOException {
         tls = new FleetTls(key);
         retries.start();
+        probes.start();
     }
 
     /**
@@ -87,7 +92,7 @@ public final class SimulatedFleet implements Closeable {
                 byte[] response = client.download(Requests.post("/v1/praetor/join", new String(request, UTF_8)));
                 Credentials credentials = credentials(
                         number, node, JsonReader.decode(response, JoinResponseCodec.INSTANCE, JsonMode.LENIENT));
-                agents.add(new SimulatedAgent(credentials, loops, tls.of(credentials), time.timers(), retries));
+                agents.add(new SimulatedAgent(credentials, loops, tls.of(credentials), time.timers(), retries, probes));
             }
         }
         return true;
@@ -115,6 +120,11 @@ public final class SimulatedFleet implements Closeable {
     /** Returns the number of TLS handshakes that the agents have completed. */
     public long handshakes() {
         return tls.handshakes();
+    }
+
+    /** Returns the longest delay of the agents' event loop since the previous call. */
+    public Duration takeLongestStall() {
+        return retries.takeLongestStall();
     }
 
     @Override

@@ -104,8 +104,7 @@ public final class HeartbeatFleet {
             add("heap per agent, on all servers together", "KB", grown / 1e3);
             long elections = freezeServers();
             killLeader();
-            running.stream().filter(SimulatedAgent::wasFailed).forEach(agent -> falselyFailed.add(agent.node()));
-            add("false failures", "agents", falselyFailed.size());
+            add("false failures", "agents", countFalseFailures());
             measureConnections();
             return falselyFailed.isEmpty() && elections == 0;
         } catch (IOException failure) {
@@ -206,6 +205,8 @@ public final class HeartbeatFleet {
         String label = "%s frozen for %d ms, ".formatted(isLeader ? "leader" : "follower", time.toMillis());
         long term = term();
         long dials = fleet.dials();
+        long handshakes = fleet.handshakes();
+        fleet.takeLongestStall();
         signals.pause(servers.pid(victim));
         try {
             Pause.ofMillis(time.toMillis());
@@ -220,9 +221,18 @@ public final class HeartbeatFleet {
                 .filter(agent -> !address.equals(agent.server()))
                 .count());
         add(label + "handshakes begun", "", (double) (fleet.dials() - dials));
+        add(label + "handshakes completed", "", (double) (fleet.handshakes() - handshakes));
+        add(label + "longest stall of the generator", "ms", (double)
+                fleet.takeLongestStall().toMillis());
         add(label + "elections", "", (double) elections);
-        add(label + "false failures so far", "agents", sum(agent -> agent.wasFailed() ? 1 : 0));
+        add(label + "false failures so far", "agents", countFalseFailures());
         return elections;
+    }
+
+    /** The catalog shows the failed agents that have not returned, and an agent that has returned knows of its failure. */
+    private int countFalseFailures() {
+        running.stream().filter(SimulatedAgent::wasFailed).forEach(agent -> falselyFailed.add(agent.node()));
+        return falselyFailed.size();
     }
 
     private long term() throws IOException {

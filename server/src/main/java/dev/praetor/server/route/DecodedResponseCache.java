@@ -27,8 +27,11 @@ final class DecodedResponseCache {
 
     private static final int COUNTERS = 4096;
 
-    /** Each slot has a response's hash in its upper half, and the number of its arrivals in the lower. */
-    private final AtomicLongArray arrivals = new AtomicLongArray(COUNTERS);
+    /**
+     * Each slot has a response's hash in its upper half, and the number of its arrivals in the lower. Most clients never
+     * read the catalog, so it is created on first use. A race only loses a count.
+     */
+    private volatile @Nullable AtomicLongArray arrivals;
 
     private final BoundedCache<Received, RpcResponse<?>> replies = new BoundedCache<>(Integer.MAX_VALUE, MAX_BYTES);
 
@@ -77,7 +80,12 @@ final class DecodedResponseCache {
 
     /** Returns the number of arrivals so far. It starts again when another response takes the slot. */
     private int countArrival(int hash) {
-        return (int) arrivals.updateAndGet(
+        AtomicLongArray slots = arrivals;
+        if (slots == null) {
+            slots = new AtomicLongArray(COUNTERS);
+            arrivals = slots;
+        }
+        return (int) slots.updateAndGet(
                 Math.floorMod(hash, COUNTERS), slot -> (int) (slot >> 32) == hash ? slot + 1 : ((long) hash << 32) + 1);
     }
 

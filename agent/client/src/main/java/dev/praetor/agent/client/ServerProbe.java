@@ -2,7 +2,6 @@ package dev.praetor.agent.client;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.time.Clock;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
@@ -11,16 +10,13 @@ import dev.praetor.model.request.QueryOptionsCodec;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
-import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.StatusMethods;
-import dev.praetor.protocol.settings.QueryTimes;
 import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.ServerClient;
+import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -35,16 +31,12 @@ public final class ServerProbe {
     /** Longer than a Consul follower waits for its leader before it starts an election. */
     private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
-    private static final CallTimes TIMES = new CallTimes(() -> TIMEOUT, TIMEOUT, QueryTimes.DEFAULT);
-
-    private final CallClient connections;
+    private final PeerClient client;
     private final String datacenter;
-    private final Clock clock;
 
-    public ServerProbe(CallClient connections, String datacenter, Clock clock) {
-        this.connections = connections;
+    public ServerProbe(CallClient connections, String datacenter) {
+        this.client = new PeerClient(connections);
         this.datacenter = datacenter;
-        this.clock = clock;
     }
 
     /** Gets the results of {@link #examine}. */
@@ -116,10 +108,12 @@ public final class ServerProbe {
         return call(server, HealthMethods.SERVICE_NODES, request).map(response -> response.meta());
     }
 
+    /** Repeats a request whose connection broke, but not a failed dial, which would add to an overloaded server's work. */
     private <Q, R> Reply<R> call(ServerAddress server, Method<Q, R> method, Q request) {
-        return new FailFastRouter(new ServerClient(connections, () -> server, TIMES, clock))
-                .call(method, request, Caller.SELF)
-                .map(RpcResponse::value);
+        return client.call(server, method, request, TIMEOUT)
+                .otherwise(cause -> cause instanceof CallFailedException failure && failure.sent()
+                        ? client.call(server, method, request, TIMEOUT)
+                        : Reply.failed(cause));
     }
 
     /** Returns whether a read may have failed because no server could serve it. Other errors are responses. */

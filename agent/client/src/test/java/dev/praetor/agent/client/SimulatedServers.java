@@ -197,7 +197,7 @@ final class SimulatedServers implements CallClient {
             Random random = new Random(seed);
             health = new ServerHealth(
                     choice,
-                    new ServerProbe(network, "dc1", clock),
+                    new ServerProbe(network, "dc1"),
                     new ServerHealth.Context(clock, timers, Runnable::run, random, () -> switches++));
             CallTimes times = new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT);
             router = new ClientRouter(

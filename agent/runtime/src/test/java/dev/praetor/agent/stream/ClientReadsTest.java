@@ -81,7 +81,7 @@ final class ClientReadsTest {
     private ClientReads.Servers servers(Dialer dialer, ConnectionPool pool, ManualClock clock, ManualTimers timers) {
         ServerSelector none = new ServerSelector(
                 new LanServers("dc1", List::of), () -> 1, _ -> true, new Random(1), () -> streamRequested = true);
-        ServerProbe probe = new ServerProbe(pool, "dc1", clock);
+        ServerProbe probe = new ServerProbe(pool, "dc1");
         ServerHealth health = new ServerHealth(
                 none, probe, new ServerHealth.Context(clock, timers, Runnable::run, new Random(1), () -> {}));
         return new ClientReads.Servers(this::callServer, dialer, health, probe);
