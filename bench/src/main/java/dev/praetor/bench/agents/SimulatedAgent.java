@@ -67,8 +67,8 @@ public final class SimulatedAgent {
             Loops loops,
             TransportSecurity tls,
             Timers timers,
-            RetryPacer retries,
-            RetryPacer probes) {
+            RetryPacer heartbeatRetries,
+            RetryPacer otherRetries) {
         this.node = credentials.node();
         this.timers = timers;
         InetAddress address = address(credentials.number());
@@ -77,13 +77,14 @@ public final class SimulatedAgent {
                 DATACENTER,
                 HeartbeatMembers.describe(
                         node, UUID.randomUUID().toString(), address, credentials.enrollment(), Duration.ZERO),
-                new HeartbeatSender.Transport(connections, credentials::token, Clock.SYSTEM, retries, random, () -> {}),
+                new HeartbeatSender.Transport(
+                        connections, credentials::token, Clock.SYSTEM, heartbeatRetries, random, () -> {}),
                 new Responses());
         health = new ServerHealth(
                 sender,
                 new ServerProbe(connections, DATACENTER),
-                new ServerHealth.Context(Clock.SYSTEM, probes, loops.of(0), random, () -> {}));
-        hold = LeaderHold.ofClient(TIMES.hold(), retries, loops.of(0), random);
+                new ServerHealth.Context(Clock.SYSTEM, otherRetries, loops.of(0), random, () -> {}));
+        hold = LeaderHold.ofClient(TIMES.hold(), otherRetries, loops.of(0), random);
         Router router = new ClientRouter(new ServerClient(connections, health, TIMES, Clock.SYSTEM), hold);
         requests = new IdleRequests(node, credentials.token(), router, sender::members, timers);
         rebalancer = new ServerRebalancer(

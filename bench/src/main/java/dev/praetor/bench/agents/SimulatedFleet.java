@@ -45,10 +45,10 @@ public final class SimulatedFleet implements Closeable {
     private final FleetTls tls;
     private final Loops loops = Loops.create(1);
     private final Time time = Time.system();
-    private final RetryPacer retries = new RetryPacer(time.timers(), loops.of(0));
+    private final RetryPacer heartbeatRetries = new RetryPacer(time.timers(), loops.of(0));
 
-    /** A queue of its own, so that thousands of routine probes do not delay the heartbeats' retries. */
-    private final RetryPacer probes = new RetryPacer(time.timers(), loops.of(0));
+    /** A queue of its own, so that thousands of probes and repeated requests do not delay the heartbeats' retries. */
+    private final RetryPacer otherRetries = new RetryPacer(time.timers(), loops.of(0));
 
     private final Queue<SimulatedAgent> agents = new ConcurrentLinkedQueue<>();
     private final AtomicInteger nextNumber = new AtomicInteger();
@@ -56,8 +56,8 @@ public final class SimulatedFleet implements Closeable {
 
     public SimulatedFleet() throws IOException {
         tls = new FleetTls(key);
-        retries.start();
-        probes.start();
+        heartbeatRetries.start();
+        otherRetries.start();
     }
 
     /**
@@ -92,7 +92,8 @@ public final class SimulatedFleet implements Closeable {
                 byte[] response = client.download(Requests.post("/v1/praetor/join", new String(request, UTF_8)));
                 Credentials credentials = credentials(
                         number, node, JsonReader.decode(response, JoinResponseCodec.INSTANCE, JsonMode.LENIENT));
-                agents.add(new SimulatedAgent(credentials, loops, tls.of(credentials), time.timers(), retries, probes));
+                agents.add(new SimulatedAgent(
+                        credentials, loops, tls.of(credentials), time.timers(), heartbeatRetries, otherRetries));
             }
         }
         return true;
@@ -124,7 +125,7 @@ public final class SimulatedFleet implements Closeable {
 
     /** Returns the longest delay of the agents' event loop since the previous call. */
     public Duration takeLongestStall() {
-        return retries.takeLongestStall();
+        return heartbeatRetries.takeLongestStall();
     }
 
     @Override

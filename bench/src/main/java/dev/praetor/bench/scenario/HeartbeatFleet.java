@@ -39,8 +39,8 @@ public final class HeartbeatFleet {
     /** The number of agents that are killed while the cluster is healthy, and again together with the leader. */
     private static final int VICTIMS = 3;
 
-    /** The generator's other files, and the connections that agents keep for a while after rebalancing. */
-    private static final int SPARE_FILES = 3000;
+    /** An agent that moves has connections to two or three servers for a while, and a freeze moves up to half of them. */
+    private static final int FILES_PER_AGENT = 2;
 
     private static final List<Duration> FREEZES = List.of(Duration.ofMillis(500), Duration.ofMinutes(1));
 
@@ -78,7 +78,7 @@ public final class HeartbeatFleet {
 
     public static Outcome measure(String executable, Settings settings) throws IOException, InterruptedException {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                && system.getMaxFileDescriptorCount() < settings.agents() + SPARE_FILES) {
+                && system.getMaxFileDescriptorCount() < (long) settings.agents() * FILES_PER_AGENT) {
             System.err.printf(
                     "%s: %d agents need more than the limit of %d open files; raise ulimit -Hn, or lower -agents%n",
                     NAME, settings.agents(), system.getMaxFileDescriptorCount());
@@ -105,6 +105,10 @@ public final class HeartbeatFleet {
             long elections = freezeServers();
             killLeader();
             add("false failures", "agents", countFalseFailures());
+            running.stream()
+                    .filter(agent -> falselyFailed.contains(agent.node()))
+                    .limit(3)
+                    .forEach(agent -> System.err.println("the last error of " + agent.node() + ": " + agent.error()));
             measureConnections();
             return falselyFailed.isEmpty() && elections == 0;
         } catch (IOException failure) {
