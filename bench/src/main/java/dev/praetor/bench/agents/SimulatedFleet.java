@@ -45,14 +45,19 @@ public final class SimulatedFleet implements Closeable {
     private final FleetTls tls;
     private final Loops loops = Loops.create(1);
     private final Time time = Time.system();
-    private final RetryPacer retries = new RetryPacer(time.timers(), loops.of(0));
+    private final RetryPacer heartbeatRetries = new RetryPacer(time.timers(), loops.of(0));
+
+    /** A queue of its own, so that thousands of probes and repeated requests do not delay the heartbeats' retries. */
+    private final RetryPacer otherRetries = new RetryPacer(time.timers(), loops.of(0));
+
     private final Queue<SimulatedAgent> agents = new ConcurrentLinkedQueue<>();
     private final AtomicInteger nextNumber = new AtomicInteger();
     private volatile boolean closed;
 
     public SimulatedFleet() throws IOException {
         tls = new FleetTls(key);
-        retries.start();
+        heartbeatRetries.start();
+        otherRetries.start();
     }
 
     /**
@@ -87,7 +92,8 @@ public final class SimulatedFleet implements Closeable {
                 byte[] response = client.download(Requests.post("/v1/praetor/join", new String(request, UTF_8)));
                 Credentials credentials = credentials(
                         number, node, JsonReader.decode(response, JoinResponseCodec.INSTANCE, JsonMode.LENIENT));
-                agents.add(new SimulatedAgent(credentials, loops, tls.of(credentials), time.timers(), retries));
+                agents.add(new SimulatedAgent(
+                        credentials, loops, tls.of(credentials), time.timers(), heartbeatRetries, otherRetries));
             }
         }
         return true;
@@ -115,6 +121,11 @@ public final class SimulatedFleet implements Closeable {
     /** Returns the number of TLS handshakes that the agents have completed. */
     public long handshakes() {
         return tls.handshakes();
+    }
+
+    /** Returns the longest delay of the agents' event loop since the previous call. */
+    public Duration takeLongestStall() {
+        return heartbeatRetries.takeLongestStall();
     }
 
     @Override

@@ -39,8 +39,8 @@ public final class HeartbeatFleet {
     /** The number of agents that are killed while the cluster is healthy, and again together with the leader. */
     private static final int VICTIMS = 3;
 
-    /** The generator's other files, and the connections that agents keep for a while after rebalancing. */
-    private static final int SPARE_FILES = 3000;
+    /** An agent that moves has connections to two or three servers for a while, and a freeze moves up to half of them. */
+    private static final int FILES_PER_AGENT = 2;
 
     private static final List<Duration> FREEZES = List.of(Duration.ofMillis(500), Duration.ofMinutes(1));
 
@@ -78,7 +78,7 @@ public final class HeartbeatFleet {
 
     public static Outcome measure(String executable, Settings settings) throws IOException, InterruptedException {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-                && system.getMaxFileDescriptorCount() < settings.agents() + SPARE_FILES) {
+                && system.getMaxFileDescriptorCount() < (long) settings.agents() * FILES_PER_AGENT) {
             System.err.printf(
                     "%s: %d agents need more than the limit of %d open files; raise ulimit -Hn, or lower -agents%n",
                     NAME, settings.agents(), system.getMaxFileDescriptorCount());
@@ -104,8 +104,11 @@ public final class HeartbeatFleet {
             add("heap per agent, on all servers together", "KB", grown / 1e3);
             long elections = freezeServers();
             killLeader();
-            running.stream().filter(SimulatedAgent::wasFailed).forEach(agent -> falselyFailed.add(agent.node()));
-            add("false failures", "agents", falselyFailed.size());
+            add("false failures", "agents", countFalseFailures());
+            running.stream()
+                    .filter(agent -> falselyFailed.contains(agent.node()))
+                    .limit(3)
+                    .forEach(agent -> System.err.println("the last error of " + agent.node() + ": " + agent.error()));
             measureConnections();
             return falselyFailed.isEmpty() && elections == 0;
         } catch (IOException failure) {
@@ -206,6 +209,8 @@ public final class HeartbeatFleet {
         String label = "%s frozen for %d ms, ".formatted(isLeader ? "leader" : "follower", time.toMillis());
         long term = term();
         long dials = fleet.dials();
+        long handshakes = fleet.handshakes();
+        fleet.takeLongestStall();
         signals.pause(servers.pid(victim));
         try {
             Pause.ofMillis(time.toMillis());
@@ -220,9 +225,18 @@ public final class HeartbeatFleet {
                 .filter(agent -> !address.equals(agent.server()))
                 .count());
         add(label + "handshakes begun", "", (double) (fleet.dials() - dials));
+        add(label + "handshakes completed", "", (double) (fleet.handshakes() - handshakes));
+        add(label + "longest stall of the generator", "ms", (double)
+                fleet.takeLongestStall().toMillis());
         add(label + "elections", "", (double) elections);
-        add(label + "false failures so far", "agents", sum(agent -> agent.wasFailed() ? 1 : 0));
+        add(label + "false failures so far", "agents", countFalseFailures());
         return elections;
+    }
+
+    /** The catalog shows the failed agents that have not returned, and an agent that has returned knows of its failure. */
+    private int countFalseFailures() {
+        running.stream().filter(SimulatedAgent::wasFailed).forEach(agent -> falselyFailed.add(agent.node()));
+        return falselyFailed.size();
     }
 
     private long term() throws IOException {
