@@ -169,9 +169,10 @@ final class ClientSnippetsTest {
             }
         }
         try (Stream<Path> files = Files.list(Executable.root().resolve("docs/develop/java"))) {
-            // The test library's ExamplesTest runs the examples of testing.md.
-            for (Path page :
-                    files.filter(file -> !file.endsWith("testing.md")).sorted().toList()) {
+            // The test library's ExamplesTest runs the examples of the page on testing.
+            for (Path page : files.filter(file -> !file.endsWith("docs/develop/java/testing.md"))
+                    .sorted()
+                    .toList()) {
                 examples.addAll(examplesOnPage(page));
             }
         }
