@@ -54,7 +54,11 @@ final class PageRun {
     }
 
     private static void run(
-            IntFunction<String> location, String page, boolean cluster, Path directory, BiPredicate<String, String> matches)
+            IntFunction<String> location,
+            String page,
+            boolean cluster,
+            Path directory,
+            BiPredicate<String, String> matches)
             throws IOException, InterruptedException {
         assumeTrue(
                 Terminal.isAvailable(),

@@ -10,8 +10,9 @@ public final class AuditKeys {
 
     static final KeyGroup KEYS = new KeyGroup("Audit log", Scope.LOCAL);
 
-    public static final Key<Boolean> ENABLED =
-            KEYS.flag("audit.enabled", false).scope(Scope.AGREE).doc("Writes the [audit log](../operate/security/audit-log.md).");
+    public static final Key<Boolean> ENABLED = KEYS.flag("audit.enabled", false)
+            .scope(Scope.AGREE)
+            .doc("Writes the [audit log](../operate/security/audit-log.md).");
     public static final Key<Boolean> INCLUDE_READS =
             KEYS.flag("audit.include_reads", true).scope(Scope.AGREE).doc("Also records read requests.");
     public static final Key<Map<String, Object>> SINKS =

@@ -69,8 +69,8 @@ public final class GossipKeys {
     public static final Key<Boolean> DISABLE_COORDINATES = KEYS.flag("disable_coordinates", false, "DisableCoordinates")
             .doc("Stops reporting the node's network coordinate.");
     public static final Key<Boolean> LAN_ENABLED = KEYS.flag("gossip_lan.enabled", true)
-            .doc("If false, a client agent [sends heartbeats](../operate/setup/without-gossip.md) to the servers instead of"
-                    + " gossiping.");
+            .doc("If false, a client agent [sends heartbeats](../operate/setup/without-gossip.md) to the servers"
+                    + " instead of gossiping.");
     public static final Tuning LAN = new Tuning(KEYS, "gossip_lan.", "GossipLAN", GossipTuning.LAN);
     public static final Tuning WAN = new Tuning(KEYS, "gossip_wan.", "GossipWAN", GossipTuning.WAN);
 

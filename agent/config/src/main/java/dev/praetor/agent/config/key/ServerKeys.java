@@ -32,7 +32,8 @@ public final class ServerKeys {
             .doc("Runs the server as a [read replica](../operate/setup/redundancy.md), which never votes.");
     public static final Key<Boolean> MIGRATE_FROM_CONSUL = KEYS.flag("migration.from_consul", false)
             .scope(Scope.LOCAL)
-            .doc("Starts a new server as a standby that can [take over](../migrate/overview.md) from Consul's servers.");
+            .doc("Starts a new server as a standby that can [take over](../migrate/overview.md) from Consul's"
+                    + " servers.");
     public static final Key<Duration> SERVER_REJOIN_AGE_MAX = KEYS.duration(
                     "server_rejoin_age_max", ofDays(7), "ServerRejoinAgeMax")
             .scope(Scope.LOCAL)
@@ -104,8 +105,8 @@ public final class ServerKeys {
     public static final Key<Duration> HEARTBEAT_TIMEOUT = RELOADABLE
             .duration("heartbeat_timeout", HeartbeatTimings.DEFAULT.timeout())
             .scope(Scope.CLUSTER)
-            .doc("Time within which a dead [agent without gossip](../operate/setup/without-gossip.md) turns critical. From 5s to"
-                    + " 10m.");
+            .doc("Time within which a dead [agent without gossip](../operate/setup/without-gossip.md) turns"
+                    + " critical. From 5s to 10m.");
     public static final Key<Duration> FAILED_NODE_AFTER = RELOADABLE
             .duration("cleanup.failed_node_after", CleanupSettings.DEFAULT.failedNodeAfter())
             .nonPositive(NonPositive.ONLY_ZERO)
@@ -140,7 +141,8 @@ public final class ServerKeys {
     public static final Key<Long> HISTORY_MAX_BYTES = KEYS.number("history.max_bytes", HISTORY.maxBytes())
             .inDev(HistorySettings.IN_MEMORY.maxBytes())
             .scope(Scope.LOCAL)
-            .doc("Size limit for each of the journal's [three groups](../operate/maintenance/history-retention.md). At least 64 KiB.");
+            .doc("Size limit for each of the journal's [three groups](../operate/maintenance/history-retention.md)."
+                    + " At least 64 KiB.");
     public static final Key<List<String>> HISTORY_EXCLUDE_PREFIXES = RELOADABLE
             .strings(HistorySettings.EXCLUDE_PREFIXES, HISTORY.excludePrefixes())
             .scope(Scope.CLUSTER)
