@@ -122,7 +122,8 @@ public final class PeerPipes {
                 .connect(leader);
         connecting.addListener(done -> {
             if (!done.isSuccess()) {
-                serve(channel, local);
+                // Without a free file descriptor, this listener runs on another thread.
+                channel.eventLoop().execute(() -> serve(channel, local));
             } else if (channel.isActive()) {
                 PipeEnd.connect(channel, connecting.channel());
                 channel.pipeline().remove(PipeEnd.Waiting.class);

@@ -108,7 +108,10 @@ public final class ServerProbe {
         return call(server, HealthMethods.SERVICE_NODES, request).map(response -> response.meta());
     }
 
-    /** Repeats a request whose connection broke, but not a failed dial, which would add to an overloaded server's work. */
+    /**
+     * Repeats a request once if it was sent and got no response, because the connection may predate the server's restart. A
+     * failed dial is not repeated, since that would add to an overloaded server's work.
+     */
     private <Q, R> Reply<R> call(ServerAddress server, Method<Q, R> method, Q request) {
         return client.call(server, method, request, TIMEOUT)
                 .otherwise(cause -> cause instanceof CallFailedException failure && failure.sent()

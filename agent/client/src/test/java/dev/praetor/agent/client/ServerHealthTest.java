@@ -362,6 +362,27 @@ class ServerHealthTest {
     }
 
     @Test
+    void probeDialsOnce() {
+        servers.inject(first, Fault.CRASHED);
+        Call probe = new Call(new ServerProbe(servers, "dc1").read(first, true));
+
+        assertThat(probe.outcome).isEqualTo("connection refused");
+        assertThat(servers.requests).hasSize(1);
+    }
+
+    @Test
+    void probeRepeatsARequestThatGotNoResponse() {
+        servers.inject(first, Fault.FROZEN);
+        Call probe = new Call(new ServerProbe(servers, "dc1").read(first, true));
+        advance(6000);
+        servers.inject(first, Fault.NONE);
+        advance(100);
+
+        assertThat(probe.outcome).isEqualTo("ok");
+        assertThat(servers.requests).hasSize(2);
+    }
+
+    @Test
     void dnsLearnsOfAnOutageInALargeDatacenterBeforeAResolverTimesOut() {
         servers.members = 100_000;
         servers.injectEverywhere(Fault.FROZEN);
