@@ -114,6 +114,15 @@ final class DocumentLinksTest {
         assertThat(untestedPages(List.of())).contains("README.md").doesNotContain(INDEX);
     }
 
+    @Test
+    void reportsPageWhoseRunsSkipACommand() throws IOException {
+        String page = "docs/develop/kv.md";
+        assertThat(untestedPages(List.of(new ManualRun("cluster", List.of(page)))))
+                .contains(page);
+        assertThat(untestedPages(List.of(new ManualRun("plain", List.of(page)))))
+                .doesNotContain(page);
+    }
+
     private static ProjectFiles sample(Path root, String text) throws IOException {
         return ProjectFiles.create(
                 root, Map.of("docs/deep/er/page.md", text, "docs/deep/er/kv.md", SAMPLE_PAGE, "docs/alerts.yml", ""));
@@ -152,11 +161,10 @@ final class DocumentLinksTest {
     }
 
     private static List<String> untestedPages(List<ManualRun> runs) throws IOException {
-        Set<String> tested = runs.stream().flatMap(run -> run.pages().stream()).collect(toSet());
         return new ProjectFiles(Executable.root())
                 .markdown().stream()
                         .filter(file -> file.startsWith("docs/") || file.equals("README.md"))
-                        .filter(file -> !tested.contains(file) && ManualRun.hasCommands(file))
+                        .filter(file -> ManualRun.hasUnrunCommands(file, runs))
                         .toList();
     }
 

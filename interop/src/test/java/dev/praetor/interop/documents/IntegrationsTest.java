@@ -1,5 +1,7 @@
 package dev.praetor.interop.documents;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
 import dev.praetor.interop.cloud.IsolatedScript;
@@ -61,9 +63,9 @@ final class IntegrationsTest {
 
     /** Writes the pages' files, and their commands to {@code commands.txt}. Only the configuration directory differs. */
     static void extractPage(Path directory) throws IOException {
-        String page = ManualRun.selected("integrations")
-                .getFirst()
-                .text()
+        String page = ManualRun.selected("integrations").stream()
+                .map(ManualRun::text)
+                .collect(joining())
                 .replace("/etc/praetor/", directory.resolve("client") + "/");
         List<String> commands = new ArrayList<>();
         for (Block block : Block.of(page)) {

@@ -17,6 +17,12 @@ import java.util.List;
  */
 public record ManualRun(String mode, List<String> pages) {
 
+    private static final List<String> MODES = List.of("plain", "cluster", "integrations");
+
+    public ManualRun {
+        assertThat(mode).as("the mode of %s", pages).isIn(MODES);
+    }
+
     /** Returns the runs of {@code manual-runs.txt}. */
     public static List<ManualRun> all() {
         return read("interop/src/test/resources/manual-runs.txt")
@@ -40,9 +46,17 @@ public record ManualRun(String mode, List<String> pages) {
         return runs;
     }
 
-    /** Returns whether a page has a command that a test could run. */
-    public static boolean hasCommands(String page) {
-        return Block.of(read(page)).stream().anyMatch(Block::isRunnable);
+    /** Returns whether a page has a runnable command that none of the runs executes. */
+    public static boolean hasUnrunCommands(String page, List<ManualRun> runs) {
+        List<ManualRun> own =
+                runs.stream().filter(run -> run.pages.contains(page)).toList();
+        return Block.of(read(page)).stream()
+                .filter(Block::isRunnable)
+                .anyMatch(block -> own.stream().noneMatch(run -> block.appliesTo(run.isOnCluster())));
+    }
+
+    boolean isOnCluster() {
+        return mode.equals("cluster");
     }
 
     String text() {

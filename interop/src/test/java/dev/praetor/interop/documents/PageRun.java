@@ -33,7 +33,7 @@ final class PageRun {
      * and {@code join}, whose server is {@code s1}.
      */
     static void check(ManualRun run, Path directory) throws IOException, InterruptedException {
-        boolean cluster = run.mode().equals("cluster");
+        boolean cluster = run.isOnCluster();
         if (cluster || run.pages().stream().anyMatch(page -> page.startsWith("docs/mesh/"))) {
             installEnvoy(directory);
         }
