@@ -4,7 +4,7 @@ import { pageOf, read } from './pages';
 
 /**
  * Builds the sidebar from docs/README.md: `##` starts a section, `###` starts a group, and a table row that begins with
- * a link is a page. Only sections collapse, so every page is two clicks away.
+ * a link is a page. Only sections collapse, so every page is two clicks away. The first section starts open.
  */
 export function sidebar(): DefaultTheme.SidebarItem[] {
     const sections: DefaultTheme.SidebarItem[] = [];
@@ -14,7 +14,7 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
         const [, text = '', path, anchor = ''] = /^\| \[(.+?)\]\(([^#)]+)(#[^)]*)?\)/.exec(line) ?? [];
         if (level === '##') {
             items = [];
-            sections.push({ text: label(title), collapsed: true, items });
+            sections.push({ text: label(title), collapsed: sections.length > 0, items });
         } else if (level === '###') {
             items = [];
             sections.at(-1)?.items?.push({ text: label(title), items });

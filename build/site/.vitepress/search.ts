@@ -28,7 +28,7 @@ export const search: DefaultTheme.LocalSearchOptions = {
             },
             // Drops the filler words of a question, and a plural's ending.
             processTerm: (term) =>
-                /^(a|an|the|how|what|which|where|do|does|i|my|to|of|in|on|is|are|can|for|with|and)$/i.test(term)
+                /^(a|an|the|how|what|which|when|where|do|does|i|my|to|of|in|on|is|are|can|for|with|and)$/i.test(term)
                     ? null
                     : term.toLowerCase().replace(/(?<=[a-z]{2}[^s])s$/, ''),
         },

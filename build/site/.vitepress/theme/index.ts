@@ -1,4 +1,4 @@
-import { onContentUpdated, type Theme } from 'vitepress';
+import { inBrowser, onContentUpdated, type Theme } from 'vitepress';
 import DefaultTheme from 'vitepress/theme-without-fonts';
 import { MermaidDiagram } from './MermaidDiagram';
 import './style.css';
@@ -12,10 +12,21 @@ function revealCurrentPage(): void {
     }
 }
 
+/** The theme closes a phone's menu only when the path changes, so it would cover a link's target on the same page. */
+function closeMenuAfterLink({ target }: MouseEvent): void {
+    if (target instanceof Element && target.closest('.VPSidebar.open a')) {
+        document.querySelector<HTMLElement>('.VPBackdrop')?.click();
+    }
+}
+
 export default {
     extends: DefaultTheme,
     enhanceApp: ({ app }) => {
         app.component('MermaidDiagram', MermaidDiagram);
+        if (inBrowser) {
+            // The sidebar stops clicks from bubbling.
+            addEventListener('click', closeMenuAfterLink, { capture: true });
+        }
     },
     // The theme opens the current section only after the content has been updated.
     setup: () => onContentUpdated(() => requestAnimationFrame(revealCurrentPage)),
