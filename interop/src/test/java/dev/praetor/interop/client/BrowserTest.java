@@ -52,24 +52,32 @@ class BrowserTest {
         Files.deleteIfExists(report);
         ExternalProgram.run(RESULTS, Map.of(), "npm", "ci", "--prefix", TESTS.toString());
         ExternalProgram.require("python3");
-        String output;
+        Run run;
         try (WarmLauncher launcher = new WarmLauncher("praetor", scratch)) {
-            output = runTests(launcher);
+            run = runTests(launcher);
         }
+        String output = run.output();
         assertThat(report).as("the report of a run that printed:%n%s", output).exists();
         NodeList tests = DocumentBuilderFactory.newDefaultInstance()
                 .newDocumentBuilder()
                 .parse(report.toFile())
                 .getElementsByTagName("testcase");
         assertThat(tests.getLength()).as(output).isPositive();
-        return IntStream.range(0, tests.getLength())
-                .mapToObj(tests::item)
-                .map(Element.class::cast)
-                .map(BrowserTest::toDynamicTest);
+        // The report omits errors outside a test, such as a file that does not load.
+        DynamicTest status = DynamicTest.dynamicTest(
+                "Playwright exits with status 0",
+                () -> assertThat(run.status()).as(output).isZero());
+        return Stream.concat(
+                IntStream.range(0, tests.getLength())
+                        .mapToObj(tests::item)
+                        .map(Element.class::cast)
+                        .map(BrowserTest::toDynamicTest),
+                Stream.of(status));
     }
 
-    /** Returns the output of the run. The exit status adds nothing to the report. */
-    private static String runTests(WarmLauncher launcher) throws IOException, InterruptedException {
+    private record Run(int status, String output) {}
+
+    private static Run runTests(WarmLauncher launcher) throws IOException, InterruptedException {
         Path output = RESULTS.resolve("printed.txt");
         ProcessBuilder builder = new ProcessBuilder("npx", "playwright", "test", "--forbid-only")
                 .directory(TESTS.toFile())
@@ -88,7 +96,7 @@ class BrowserTest {
         assertThat(exited)
                 .as("the tests ended in time; they printed:%n%s", text)
                 .isTrue();
-        return text;
+        return new Run(process.exitValue(), text);
     }
 
     private static DynamicTest toDynamicTest(Element test) {
@@ -96,9 +104,12 @@ class BrowserTest {
             assertThat(test.getElementsByTagName("skipped").getLength())
                     .as("Playwright skipped this test")
                     .isZero();
-            NodeList failures = test.getElementsByTagName("failure");
-            if (failures.getLength() > 0) {
-                fail(failures.item(0).getTextContent());
+            // A failed assertion is a failure. Any other exception, such as a locator's timeout, is an error.
+            for (String kind : List.of("failure", "error")) {
+                NodeList problems = test.getElementsByTagName(kind);
+                if (problems.getLength() > 0) {
+                    fail(problems.item(0).getTextContent());
+                }
             }
         });
     }
