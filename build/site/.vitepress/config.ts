@@ -3,16 +3,14 @@ import { defineConfig } from 'vitepress';
 import { checkLinks } from './links';
 import { renderLikeGitHub } from './markdown';
 import { sidebar } from './navigation';
-import { collectPages } from './pages';
+import { BASE, collectPages } from './pages';
 import { search } from './search';
-
-const base = process.env.PRAETOR_SITE_BASE ?? '/';
 
 export default defineConfig({
     title: 'Praetor',
     description: 'Service discovery, configuration and a service mesh. A drop-in replacement for Consul.',
-    base,
-    head: [['link', { rel: 'icon', href: `${base}icon.svg` }]],
+    base: BASE,
+    head: [['link', { rel: 'icon', href: `${BASE}icon.svg` }]],
     srcDir: collectPages(),
     outDir: 'target/site',
     cacheDir: 'target/cache',
@@ -20,12 +18,13 @@ export default defineConfig({
     metaChunk: true,
     // The built-in check skips anchors and the navigation.
     ignoreDeadLinks: true,
-    buildEnd: ({ outDir }) => checkLinks(outDir, base),
+    buildEnd: ({ outDir }) => checkLinks(outDir, BASE),
     markdown: { html: false, attrs: { disable: true }, anchor: { slugify: slug }, config: renderLikeGitHub },
     themeConfig: {
         logo: '/icon.svg',
         nav: [
             { text: 'All pages', link: '/docs/' },
+            { text: 'Reference', link: '/docs/#reference' },
             { text: 'Changelog', link: '/CHANGELOG' },
         ],
         sidebar: sidebar(),

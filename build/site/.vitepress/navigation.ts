@@ -11,16 +11,15 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
     let items: DefaultTheme.SidebarItem[] = [];
     for (const line of read('docs/README.md').split('\n')) {
         const [, level, title = ''] = /^(##|###) (.*)/.exec(line) ?? [];
-        const [, text = '', path, anchor = ''] = /^\| \[(.+?)\]\(([^#)]+)(#[^)]*)?\)/.exec(line) ?? [];
+        const row = parseRow(line);
         if (level === '##') {
             items = [];
             sections.push({ text: label(title), collapsed: sections.length > 0, items });
         } else if (level === '###') {
             items = [];
             sections.at(-1)?.items?.push({ text: label(title), items });
-        } else if (path !== undefined) {
-            const page = pageOf(join('docs', path)).replace(/\bindex\.md$|\.md$/, '');
-            items.push({ text: label(text), link: `/${page}${anchor}` });
+        } else if (row !== undefined) {
+            items.push({ text: label(row.text), link: row.link });
         }
     }
     const top = [
@@ -28,6 +27,22 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
         { text: 'All pages', link: '/docs/' },
     ];
     return [{ items: top }, ...sections.filter((section) => section.items?.length)];
+}
+
+/** Returns each page's label and description in docs/README.md, by the page's link. */
+export function summaries(): Map<string, string> {
+    const rows = read('docs/README.md').split('\n').map(parseRow);
+    return new Map(rows.filter((row) => row !== undefined).map((row) => [row.link, `${row.text} ${row.description}`]));
+}
+
+function parseRow(line: string): { text: string; link: string; description: string } | undefined {
+    const [, text = '', path, anchor = '', description = ''] =
+        /^\| \[(.+?)\]\(([^#)]+)(#[^)]*)?\)(.*)/.exec(line) ?? [];
+    if (path === undefined) {
+        return undefined;
+    }
+    const page = pageOf(join('docs', path)).replace(/\bindex\.md$|\.md$/, '');
+    return { text, link: `/${page}${anchor}`, description };
 }
 
 /** The theme expects HTML. */

@@ -6,6 +6,9 @@ import { fileURLToPath } from 'node:url';
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 const PAGES = join(ROOT, 'build/site/target/pages');
 
+/** The path below which the site is published. */
+export const BASE = process.env.PRAETOR_SITE_BASE ?? '/';
+
 const LINK = /(?:\]\(|^ *\[[^\]]+\]: +)([\w./-]+)/gm;
 const IMAGE = /\.(png|jpg|gif|svg)$/;
 const LANGUAGES = new Set(['hcl', 'java', 'json', 'sh', 'xml', 'yaml', 'yml']);

@@ -79,6 +79,16 @@ test('search finds tasks, settings, commands and errors', async ({ page }) => {
     const firstResults = () => results.evaluateAll((all) => all.slice(0, 5).map((link) => link.getAttribute('href')));
     for (const [query, path] of [
         ['How do I rotate the gossip key?', '/docs/operate/security/gossip-key.html'],
+        // Word endings
+        ['rotating the CA', '/docs/operate/security/rotate-ca.html'],
+        ['scheduling', '/docs/operate/maintenance/scheduled-snapshots.html'],
+        // Synonyms
+        ['unregister', '/docs/develop/services.html'],
+        ['k8s', '/docs/operate/setup/kubernetes.html'],
+        ['drain a node', '/docs/develop/services.html'],
+        // The description in the index
+        ['shut out a retired machine', '/docs/operate/security/revoke-node.html'],
+        // Exact names
         ['rpc_hold_timeout', '/docs/reference/settings.html'],
         ['force-leave', '/docs/reference/commands.html'],
         ['ACL not found', '/docs/operate/failures/troubleshooting.html'],
