@@ -15,6 +15,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The router that keeps DNS working while no server responds. It records the result of every stale read in
@@ -26,6 +27,12 @@ final class DnsFallback implements Router {
 
     /** How long a read may take before the agent checks for an outage. */
     private static final Duration PATIENCE = Duration.ofMillis(300);
+
+    /** How often the agent checks again while the read is still running. */
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
+
+    /** A resolver has given up after these, and a read of a frozen datacenter must not cause probes for a minute. */
+    private static final int RECHECKS = 3;
 
     /** The age up to which a copy is used as soon as an outage is detected. */
     private static final Duration RECENT = Duration.ofSeconds(30);
@@ -68,13 +75,24 @@ final class DnsFallback implements Router {
                 copies.lookUp(read, router, caller),
                 PATIENCE,
                 timers,
-                failure -> outage.check().then(anyResponds -> {
-                    if (!anyResponds) {
-                        return failure == null ? afterGrace(read, PendingReply::new) : fromCopy(read);
-                    }
-                    // A running read completes the reply itself, on another server if necessary.
-                    return failure == null ? new PendingReply<>() : Reply.failed(failure);
-                }));
+                failure -> checkForOutage(read, failure, RECHECKS));
+    }
+
+    /** @param failure the read's failure, or {@code null} if the read is still running */
+    private <R> Reply<RpcResponse<R>> checkForOutage(DnsRead<?, R> read, @Nullable Throwable failure, int rechecks) {
+        return outage.check().then(anyResponds -> {
+            if (!anyResponds) {
+                return failure == null ? afterGrace(read, PendingReply::new) : fromCopy(read);
+            }
+            if (failure != null) {
+                return Reply.failed(failure);
+            }
+            // The read completes the reply itself, on another server if necessary, unless the last one fails too.
+            Reply<RpcResponse<R>> running = new PendingReply<>();
+            return rechecks == 0
+                    ? running
+                    : HedgedRead.of(running, RECHECK_INTERVAL, timers, _ -> checkForOutage(read, null, rechecks - 1));
+        });
     }
 
     /** Waits for a server's response unless there is a recent copy, because the servers may only be pausing. */

@@ -103,6 +103,7 @@ final class DnsFallbackTest {
     private OutageCopies copies;
     private Router http;
     private long index = 1;
+    private int outageChecks;
 
     /** The address that stale reads return, if the follower lags. */
     private @Nullable String addressOnFollower;
@@ -128,6 +129,7 @@ final class DnsFallbackTest {
     }
 
     private Reply<Boolean> anyResponds() {
+        outageChecks++;
         if (health != Health.FROZEN) {
             return Reply.of(health == Health.UP);
         }
@@ -478,6 +480,25 @@ final class DnsFallbackTest {
         setAll(Health.UP);
         timers.advance(Duration.ofSeconds(3));
         assertThat(resolve("web", 0)).isEqualTo("10.0.0.2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILLED", "FROZEN"})
+    void aSlowReadNoticesAnOutageThatBeginsAfterItsFirstCheck(String state) {
+        resolve("web", 0);
+        readTime = Duration.ofMinutes(1);
+        timers.schedule(Duration.ofMillis(400), () -> setAll(Health.valueOf(state)));
+
+        assertThat(resolve("web", 2200)).isEqualTo("10.0.0.1");
+    }
+
+    @Test
+    void aReadThatHangsCausesOnlyAFewChecks() {
+        resolve("web", 0);
+        readTime = Duration.ofMinutes(1);
+
+        assertThat(resolve("web", 30_000)).isEqualTo("waiting");
+        assertThat(outageChecks).isEqualTo(4);
     }
 
     @Test
