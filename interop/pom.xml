@@ -415,6 +415,7 @@
               <skipITs>${test.chosen}</skipITs>
               <runOrder>alphabetical</runOrder>
               <includes>
+                <include>**/ApplicationAvailabilityTest.java</include>
                 <include>**/fault/*Test.java</include>
                 <include>**/upgrade/*Test.java</include>
               </includes>
@@ -438,6 +439,7 @@
                 <exclude>**/golden/*Test.java</exclude>
                 <exclude>**/BrowserTest.java</exclude>
                 <exclude>**/GoApiSuiteTest.java</exclude>
+                <exclude>**/ApplicationAvailabilityTest.java</exclude>
                 <exclude>**/fault/*Test.java</exclude>
                 <exclude>**/upgrade/*Test.java</exclude>
               </excludes>
