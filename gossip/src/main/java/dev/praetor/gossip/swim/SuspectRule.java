@@ -4,10 +4,25 @@ import dev.praetor.gossip.codec.Dead;
 import dev.praetor.gossip.codec.Messages;
 import dev.praetor.gossip.codec.Suspect;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * Handles suspect messages (wire-gossip.md 4.7 and 4.11). An alive node becomes suspect, and is declared dead unless it
  * refutes in time. Confined to the pool's thread.
+ *
+ * <p>A node that is cut off suspects healthy nodes, which never hear of it. If its timers expired as usual after it
+ * returned, its dead messages would fail those nodes everywhere and end their sessions. A health score above 0 is the
+ * sign that this node may be the one that is cut off, so:
+ *
+ * <ul>
+ *   <li>If the score was above 0 at any time while a timer ran, it fails the suspect only here. The others are told to
+ *       suspect it. Confirmations do not change that, because they may come from nodes that are cut off too.
+ *   <li>A suspicion that this node raises with such a score is <em>unheard</em>, and may outlast the isolation. Its first
+ *       confirmation leaves the suspect at least half of the minimum timeout. If it expires unheard, but with a score of
+ *       0, it starts again.
+ * </ul>
+ *
+ * <p>This hardly delays the detection of a real failure, because every node that hears an accusation runs its own timer.
  */
 final class SuspectRule {
 
@@ -43,13 +58,28 @@ final class SuspectRule {
             context.log.warn("Refuting a suspect message (from: " + suspect.from() + ")");
             return;
         }
-        context.broadcasts.add(node.name, Messages.encode(suspect), null);
         context.observer.count(MemberlistObserver.Counter.SUSPECT_MESSAGES, 1);
         node.incarnation(suspect.incarnation());
         node.state(Node.State.SUSPECT, context.thread.nanoTime());
+        startSuspicion(node, suspect);
+    }
+
+    private void startSuspicion(NodeRecord node, Suspect suspect) {
+        context.broadcasts.add(node.name, Messages.encode(suspect), null);
         Suspicion.Limits limits = limits();
+        // A pool that is too small for confirmations could never show that the accusation was heard.
+        boolean unheard = context.isSelf(suspect.from()) && mayBeCutOff() && limits.expectedConfirmations() > 0;
+        BooleanSupplier healthy = context.awareness.staysHealthy();
         node.suspicion(new Suspicion(
-                context.thread, suspect.from(), limits, confirmations -> expired(node, limits, confirmations)));
+                context.thread,
+                suspect.from(),
+                unheard,
+                limits,
+                confirmations -> expired(node, limits, confirmations, healthy.getAsBoolean())));
+    }
+
+    private boolean mayBeCutOff() {
+        return context.awareness.score() > 0;
     }
 
     private Suspicion.Limits limits() {
@@ -64,8 +94,13 @@ final class SuspectRule {
         return new Suspicion.Limits(Math.max(0, expected), minTimeout, minTimeout.multipliedBy(MAX_TIMEOUT_MULTIPLIER));
     }
 
-    private void expired(NodeRecord node, Suspicion.Limits limits, int confirmations) {
-        if (context.isClosed() || node.state() != Node.State.SUSPECT) {
+    private void expired(NodeRecord node, Suspicion.Limits limits, int confirmations, boolean stayedHealthy) {
+        Suspicion suspicion = node.suspicion();
+        if (context.isClosed() || suspicion == null) {
+            return;
+        }
+        if (suspicion.isUnheard() && !mayBeCutOff()) {
+            startSuspicion(node, new Suspect(node.incarnation(), node.name, context.settings.name()));
             return;
         }
         context.log.info("Marking " + node.name + " as failed, suspect timeout reached (" + confirmations
@@ -74,12 +109,10 @@ final class SuspectRule {
             context.observer.count(MemberlistObserver.Counter.DEGRADED_TIMEOUTS, 1);
         }
         Dead dead = new Dead(node.incarnation(), node.name, context.settings.name());
-        if (confirmations == 0 && context.awareness.score() > 0) {
-            // This node may be the one that is cut off. When it returns, its verdict would fail a healthy node
-            // everywhere.
-            deadRule.applyLocally(dead);
-        } else {
+        if (stayedHealthy) {
             deadRule.apply(dead);
+        } else {
+            deadRule.applyLocally(dead);
         }
     }
 }

@@ -23,20 +23,23 @@ final class Suspicion {
     private final PoolThread thread;
     private final Limits limits;
     private final IntConsumer expired;
-    private final long startNanos;
 
     /** The first accuser and those that confirmed, of which there are two by default. */
     private final List<String> accusers = new ArrayList<>(3);
 
+    private long startNanos;
+    private boolean unheard;
     private Timers.Timeout timeout;
 
     /**
      * Starts the timer.
      *
+     * @param unheard whether the accusation may not have reached any other node
      * @param expired called with the number of confirmations when the timer expires
      */
-    Suspicion(PoolThread thread, String accuser, Limits limits, IntConsumer expired) {
+    Suspicion(PoolThread thread, String accuser, boolean unheard, Limits limits, IntConsumer expired) {
         this.thread = thread;
+        this.unheard = unheard;
         this.limits = limits;
         this.expired = expired;
         this.startNanos = thread.nanoTime();
@@ -52,6 +55,11 @@ final class Suspicion {
         return accusers.size() - 1;
     }
 
+    /** Returns whether the suspect may have had no chance to refute. */
+    boolean isUnheard() {
+        return unheard;
+    }
+
     /** Records a confirmation from another node and returns whether it counted as new. */
     boolean confirm(String accuser) {
         if (confirmations() >= limits.expectedConfirmations() || accusers.contains(accuser)) {
@@ -59,6 +67,12 @@ final class Suspicion {
         }
         accusers.add(accuser);
         timeout.cancel();
+        if (unheard) {
+            // The suspect may hear of it only now. Restarting the timer would delay the detection of real failures.
+            unheard = false;
+            startNanos +=
+                    Math.max(0, thread.nanoTime() - startNanos - limits.min().toNanos() / 2);
+        }
         Duration elapsed = Duration.ofNanos(thread.nanoTime() - startNanos);
         Duration remaining = Formulas.suspicionRemaining(
                 confirmations(), limits.expectedConfirmations(), elapsed, limits.min(), limits.max());

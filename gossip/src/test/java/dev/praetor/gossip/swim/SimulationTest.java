@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Simulates large pools under packet loss, delay, duplication, partitions, pauses and restarts. Use
@@ -61,26 +63,50 @@ final class SimulationTest {
         simulation.converge(Duration.ofMinutes(4));
     }
 
+    @ParameterizedTest(name = "{0} nodes, reconnect: {1}")
+    @CsvSource({"5, false", "5, true", "12, false", "12, true"})
+    void nodeThatReturnsFromIsolationFailsNoHealthyNodeElsewhere(int size, boolean reconnect) {
+        assertThat(harmfulIsolations(size, 1, reconnect)).isEmpty();
+    }
+
+    /** Two nodes that have given up on the others look healthy to each other, so a few runs in 100 are harmful. */
     @Test
-    void nodeThatReturnsFromIsolationFailsNoHealthyNodeElsewhere() {
+    void minorityThatReturnsFromIsolationRarelyFailsAHealthyNodeElsewhere() {
+        assertThat(harmfulIsolations(7, 2, true)).hasSizeLessThan(7);
+    }
+
+    /**
+     * Cuts off some nodes for each of 2 to 45 seconds, and returns the durations after which the other nodes failed one
+     * another.
+     *
+     * @param reconnect whether a push/pull follows the return, as serf's reconnect makes. It confirms stale suspicions
+     */
+    private static List<Integer> harmfulIsolations(int size, int cutOff, boolean reconnect) {
+        List<Integer> harmful = new ArrayList<>();
         for (int seconds = 2; seconds <= 45; seconds++) {
             Simulation simulation = new Simulation(SEED + seconds, null, false);
-            simulation.grow(5);
+            simulation.grow(size);
             simulation.converge(Duration.ofMinutes(4));
-            InetAddress isolated = simulation.nodes.getLast().host.address().getAddress();
-            List<SimulatedNode> healthy = simulation.nodes.subList(0, 4);
-            for (SimulatedNode node : healthy) {
-                simulation.network.cut(isolated, node.host.address().getAddress());
-                simulation.network.cut(node.host.address().getAddress(), isolated);
+            List<SimulatedNode> isolated = simulation.nodes.subList(0, cutOff);
+            List<SimulatedNode> healthy = simulation.nodes.subList(cutOff, size);
+            for (SimulatedNode inside : isolated) {
+                InetAddress address = inside.host.address().getAddress();
+                for (SimulatedNode outside : healthy) {
+                    simulation.network.cut(address, outside.host.address().getAddress());
+                    simulation.network.cut(outside.host.address().getAddress(), address);
+                }
             }
             simulation.run(Duration.ofSeconds(seconds));
             simulation.network.heal();
+            if (reconnect) {
+                healthy.getFirst().join(isolated.getFirst());
+            }
             simulation.run(Duration.ofSeconds(30));
-
-            assertThat(simulation.deathsAmong(healthy))
-                    .as("after %d s of isolation", seconds)
-                    .isZero();
+            if (simulation.deathsAmong(healthy) > 0) {
+                harmful.add(seconds);
+            }
         }
+        return harmful;
     }
 
     @Test

@@ -22,9 +22,14 @@ final class SuspicionTest {
     private final List<String> expired = new ArrayList<>();
 
     private Suspicion suspicion(Suspicion.Limits limits) {
+        return suspicion(limits, false);
+    }
+
+    private Suspicion suspicion(Suspicion.Limits limits, boolean unheard) {
         return new Suspicion(
                 host,
                 "first",
+                unheard,
                 limits,
                 confirmations -> expired.add(network.nanoTime() / 1_000_000 + " " + confirmations));
     }
@@ -45,6 +50,17 @@ final class SuspicionTest {
         assertThat(suspicion.confirm("second")).isFalse();
         network.advance(Duration.ofMinutes(1));
         assertThat(expired).containsExactly("11381 1");
+    }
+
+    @Test
+    void firstConfirmationOfUnheardSuspicionLeavesHalfOfMinimum() {
+        Suspicion suspicion = suspicion(LIMITS, true);
+        network.advance(Duration.ofSeconds(15));
+        suspicion.confirm("second");
+        network.advance(Duration.ofSeconds(1));
+        suspicion.confirm("third");
+        network.advance(Duration.ofMinutes(1));
+        assertThat(expired).containsExactly("17000 2");
     }
 
     @Test

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * Keeps a leader that is cut off from gossip, but not from Raft, from failing healthy nodes. Owned by the leader's
  * executor.
  *
- * <p>The sign is the pool's health score. A dead member does not raise it, because the members that relay a probe report
- * that they failed too. It rises when they are silent as well. A leader is in contact with another voter, so it should have
+ * <p>The sign is the pool's health score. A dead member raises it only briefly, because the members that relay a probe report
+ * that they failed too. It stays high when they are silent as well. A leader is in contact with another voter, so it should have
  * such a relay. A single server may have none, and always trusts its gossip.
  *
  * <p>A <em>pause</em> starts when a member fails while the score is high. If gossip does not recover, the server hands over
