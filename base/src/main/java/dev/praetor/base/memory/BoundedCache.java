@@ -123,6 +123,11 @@ public final class BoundedCache<K, V> {
         }
     }
 
+    /** Returns a copy of the keys, least recently read first. */
+    public synchronized List<K> keys() {
+        return List.copyOf(entries.keySet());
+    }
+
     /** Returns a copy of the values, least recently read first. */
     public synchronized List<V> values() {
         return entries.values().stream().map(Sized::value).toList();

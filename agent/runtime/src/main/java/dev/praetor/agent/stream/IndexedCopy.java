@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.agent.stream.SeenIndexes.Name;
 import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
@@ -17,6 +18,7 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.server.endpoint.health.HealthServiceNodes;
 import dev.praetor.state.table.HeapSize;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -268,24 +270,33 @@ final class IndexedCopy {
 
     /** Returns whether the agent has seen or written something newer about the subject or one of its nodes. */
     boolean isOutdated(SeenIndexes seen) {
-        long newest = key.origin().isEmpty() ? newestIn(seen) : 0;
+        long newest = 0;
+        for (Name name : dependencies()) {
+            newest = Math.max(newest, seen.indexOf(name));
+        }
         required = Math.max(newest, required > currentThrough ? required : 0);
         return doubted || required > currentThrough;
     }
 
-    private long newestIn(SeenIndexes seen) {
-        long newest = key.name() instanceof NodeSpecificRequest lookup
-                ? seen.ofNode(lookup.node())
-                : seen.ofService(service(), key.name() instanceof ViewKey view && view.connect());
+    /** Returns the services and nodes whose changes outdate this copy. Only the local datacenter's are tracked. */
+    List<Name> dependencies() {
+        if (!key.origin().isEmpty()) {
+            return List.of();
+        }
+        List<Name> names = new ArrayList<>();
+        names.add(
+                key.name() instanceof NodeSpecificRequest lookup
+                        ? Name.ofNode(lookup.node())
+                        : Name.ofService(service(), key.name() instanceof ViewKey view && view.connect()));
         for (CheckServiceNode instance : instances()) {
             if (instance.node() != null) {
-                newest = Math.max(newest, seen.ofNode(instance.node().node()));
+                names.add(Name.ofNode(instance.node().node()));
             }
             if (instance.service() != null) {
-                newest = Math.max(newest, seen.ofService(instance.service().service(), false));
+                names.add(Name.ofService(instance.service().service(), false));
             }
         }
-        return newest;
+        return names;
     }
 
     /** Returns the lookups that have no current result. */

@@ -6,6 +6,7 @@ import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
+import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -25,10 +26,24 @@ final class InstanceInterner {
 
     private static final int SLOTS = 1 << 15;
 
-    private final AtomicReferenceArray<@Nullable WeakReference<Object>> table = new AtomicReferenceArray<>(SLOTS);
+    private static final class Entry extends WeakReference<Object> {
+        final int slot;
+
+        Entry(Object part, int slot, ReferenceQueue<Object> collected) {
+            super(part, collected);
+            this.slot = slot;
+        }
+    }
+
+    private final AtomicReferenceArray<@Nullable Entry> table = new AtomicReferenceArray<>(SLOTS);
+    private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
 
     /** Returns an equal instance. */
     CheckServiceNode intern(CheckServiceNode instance) {
+        // Otherwise, the empty references of departed services would come to fill every slot.
+        while (collected.poll() instanceof Entry empty) {
+            table.compareAndSet(empty.slot, empty, null);
+        }
         Node node = instance.node() == null ? null : share(instance.node());
         NodeService service = instance.service() == null ? null : share(instance.service(), this::withSharedFields);
         List<HealthCheck> checks = instance.checks() == null
@@ -65,13 +80,13 @@ final class InstanceInterner {
     private <T> T share(T part, UnaryOperator<T> compact) {
         int hash = part.hashCode();
         int slot = (hash ^ (hash >>> 16)) & (SLOTS - 1);
-        WeakReference<Object> entry = table.get(slot);
+        Entry entry = table.get(slot);
         Object known = entry == null ? null : entry.get();
         if (known != null && known.getClass() == part.getClass() && known.equals(part)) {
             return (T) known;
         }
         T stored = compact.apply(part);
-        table.set(slot, new WeakReference<>(stored));
+        table.set(slot, new Entry(stored, slot, collected));
         return stored;
     }
 }

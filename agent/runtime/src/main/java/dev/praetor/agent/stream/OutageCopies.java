@@ -333,6 +333,13 @@ final class OutageCopies implements AutoCloseable {
         Set<String> unused = new HashSet<>(tokens.all());
         copies.values().forEach(copy -> unused.remove(copy.key().token()));
         unused.forEach(this::forget);
+        releaseUnusedNames();
+    }
+
+    private synchronized void releaseUnusedNames() {
+        Set<SeenIndexes.Name> needed = new HashSet<>();
+        copies.values().forEach(copy -> needed.addAll(copy.dependencies()));
+        seen.retain(needed);
     }
 
     @Override

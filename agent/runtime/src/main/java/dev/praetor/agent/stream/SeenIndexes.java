@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -79,15 +80,24 @@ final class SeenIndexes {
         }
     }
 
-    private enum Kind {
+    enum Kind {
         SERVICE,
         MESH_SERVICE,
         NODE
     }
 
-    private record Name(Kind kind, String name) {
+    /** A service or node whose index is tracked. */
+    record Name(Kind kind, String name) {
         Name {
             name = name.toLowerCase(Locale.ROOT);
+        }
+
+        static Name ofService(String service, boolean connect) {
+            return new Name(connect ? Kind.MESH_SERVICE : Kind.SERVICE, service);
+        }
+
+        static Name ofNode(String node) {
+            return new Name(Kind.NODE, node);
         }
 
         long bytes() {
@@ -128,15 +138,8 @@ final class SeenIndexes {
         return latest;
     }
 
-    long ofService(String service, boolean connect) {
-        return indexOf(new Name(connect ? Kind.MESH_SERVICE : Kind.SERVICE, service));
-    }
-
-    long ofNode(String node) {
-        return indexOf(new Name(Kind.NODE, node));
-    }
-
-    private synchronized long indexOf(Name name) {
+    /** Returns the newest index of a name that a copy depends on. */
+    synchronized long indexOf(Name name) {
         Mark mark = needed.get(name);
         if (mark == null) {
             mark = Objects.requireNonNullElse(others.get(name), new Mark(0, 0, clock.nanoTime()));
@@ -144,6 +147,16 @@ final class SeenIndexes {
             needed.put(name, mark, name.bytes());
         }
         return mark.index();
+    }
+
+    /** Stops protecting the names that no copy depends on any more from eviction. */
+    synchronized void retain(Set<Name> stillNeeded) {
+        for (Name name : needed.keys()) {
+            if (!stillNeeded.contains(name)) {
+                others.put(name, Objects.requireNonNull(needed.get(name)), name.bytes());
+                needed.remove(name);
+            }
+        }
     }
 
     /** Returns whether a request is about this datacenter's own data. Other indexes are not comparable. */

@@ -99,6 +99,7 @@ final class DnsFallbackTest {
             .build();
     private final List<PendingReply<?>> tokenReads = new ArrayList<>();
     private ServerOutage outage;
+    private SeenIndexes seen;
     private DnsFallback dns;
     private OutageCopies copies;
     private Router http;
@@ -121,7 +122,7 @@ final class DnsFallbackTest {
                 timers,
                 new Random(1));
         outage = new ServerOutage(this::anyResponds, clock, timers, agent.random());
-        SeenIndexes seen = new SeenIndexes("dc1", clock);
+        seen = new SeenIndexes("dc1", clock);
         Router servers = outage.observing(seen.observing(this::callServer));
         copies = new OutageCopies(agent, servers, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
         http = copies.observingWrites(servers);
@@ -572,6 +573,22 @@ final class DnsFallbackTest {
         setAll(Health.KILLED);
         resolveNode("n1");
         assertThat(resolve("web", 0)).startsWith("No server responds");
+    }
+
+    @Test
+    void onlyTheNamesOfRemainingCopiesAreProtectedFromEviction() {
+        index = 9;
+        resolve("db", 0);
+        timers.advance(Duration.ofMinutes(30));
+        resolve("web", 0);
+        timers.advance(Duration.ofMinutes(40));
+
+        for (int count = 0; count < 5000; count++) {
+            seen.note(new ViewKey("other" + count, false, TOKEN), 9, List.of());
+        }
+
+        assertThat(seen.indexOf(SeenIndexes.Name.ofService("web", false))).isEqualTo(9);
+        assertThat(seen.indexOf(SeenIndexes.Name.ofService("db", false))).isZero();
     }
 
     @Test
