@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -70,18 +71,17 @@ public final class Memberlist implements ManagedMembership {
         Refutation refutation = new Refutation(context);
         alive = new AliveRule(context, refutation);
         dead = new DeadRule(context, refutation, alive);
-        SuspectRule suspect = new SuspectRule(context, refutation, dead);
         sender = new PacketSender(context, transport, new PacketWriter(outboundKeyring, settings.compression()));
+        BiConsumer<String, InetSocketAddress> sendAlive =
+                (member, peer) -> sender.send(member, peer, refutation.current());
+        SuspectRule suspect = new SuspectRule(context, refutation, dead, sendAlive);
         Streams streams = new Streams(
                 context,
                 transport,
                 new StreamWriter(outboundKeyring, settings.compression()),
                 new StreamReader(keyring, verifyIncoming));
         exchanges = new StateExchange(
-                context,
-                streams,
-                new StateMerge(context, new StateMerge.Rules(alive, suspect, dead)),
-                (member, peer) -> sender.send(member, peer, refutation.current()));
+                context, streams, new StateMerge(context, new StateMerge.Rules(alive, suspect, dead)), sendAlive);
         PingRule ping = new PingRule(context, sender, ackHandlers, exchanges);
         receiver = new TransportReceiver(
                 new PacketReceiver(

@@ -3,7 +3,9 @@ package dev.praetor.gossip.swim;
 import dev.praetor.gossip.codec.Dead;
 import dev.praetor.gossip.codec.Messages;
 import dev.praetor.gossip.codec.Suspect;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -31,16 +33,28 @@ final class SuspectRule {
     private final PoolContext context;
     private final Refutation refutation;
     private final DeadRule deadRule;
+    private final BiConsumer<String, InetSocketAddress> sendAlive;
 
-    SuspectRule(PoolContext context, Refutation refutation, DeadRule deadRule) {
+    SuspectRule(
+            PoolContext context,
+            Refutation refutation,
+            DeadRule deadRule,
+            BiConsumer<String, InetSocketAddress> sendAlive) {
         this.context = context;
         this.refutation = refutation;
         this.deadRule = deadRule;
+        this.sendAlive = sendAlive;
     }
 
     void apply(Suspect suspect) {
         NodeRecord node = context.nodes.get(suspect.node());
-        if (node == null || suspect.incarnation() < node.incarnation()) {
+        if (node == null) {
+            return;
+        }
+        if (suspect.incarnation() < node.incarnation()) {
+            if (context.isSelf(node.name)) {
+                repeatRefutation(suspect.from());
+            }
             return;
         }
         Suspicion running = node.suspicion();
@@ -62,6 +76,14 @@ final class SuspectRule {
         node.incarnation(suspect.incarnation());
         node.state(Node.State.SUSPECT, context.thread.nanoTime());
         startSuspicion(node, suspect);
+    }
+
+    /** Gossip can miss the accuser, which would then fail this node although it acknowledges every probe. */
+    private void repeatRefutation(String accuser) {
+        NodeRecord peer = context.nodes.get(accuser);
+        if (peer != null && !context.isSelf(accuser) && !context.isLeaving()) {
+            sendAlive.accept(accuser, peer.address());
+        }
     }
 
     private void startSuspicion(NodeRecord node, Suspect suspect) {

@@ -286,6 +286,26 @@ final class MemberlistTest {
     }
 
     @Test
+    void accuserThatMissedTheRefutationGetsItAgain() {
+        List<Member> members = pool(2);
+        Member accuser = members.getFirst();
+        Member accused = members.getLast();
+        PoolContext context = accused.memberlist.context();
+        long refuted = context.self().incarnation();
+        new Refutation(context).refute(refuted);
+        context.broadcasts.prune(0);
+
+        accused.host.send(accuser.host.address(), Messages.encode(new Suspect(refuted, "n2", "n1")));
+        while (accuser.stateOf("n2") == Node.State.ALIVE) {
+            network.step();
+        }
+        network.advance(Duration.ofSeconds(2));
+
+        assertThat(accuser.stateOf("n2")).isEqualTo(Node.State.ALIVE);
+        assertThat(context.self().incarnation()).isEqualTo(refuted + 1);
+    }
+
+    @Test
     void nodeThatRestartsAloneLearnsThePoolWhenItIsProbed() {
         List<Member> members = pool(3);
         members.get(2).memberlist.close();
