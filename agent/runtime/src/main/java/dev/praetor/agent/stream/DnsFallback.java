@@ -31,7 +31,7 @@ final class DnsFallback implements Router {
     /** How often the agent checks again while the read is still running. */
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** A resolver has given up after these, and a read of a frozen datacenter must not cause probes for a minute. */
+    /** Resolvers give up after about 5 seconds, and a read of a frozen datacenter must not cause probes for a minute. */
     private static final int RECHECKS = 3;
 
     /** The age up to which a copy is used as soon as an outage is detected. */
