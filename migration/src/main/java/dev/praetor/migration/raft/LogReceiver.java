@@ -26,6 +26,10 @@ import org.slf4j.LoggerFactory;
  * Passes the Raft requests of Consul's leader to a {@link ConsulLog} while that is open. The server port has already
  * applied the TLS rules for Raft connections. Each connection has a virtual thread, which handles pipelined requests in
  * order. Thread-safe.
+ *
+ * <p>A failure is never the response to a request that has another one behind it. Consul's leader would stop reading
+ * responses but could still send a request, and then deadlocks: it replicates no more to this server, and hangs when it
+ * shuts down. The connection is reset instead, which makes that request fail.
  */
 public final class LogReceiver {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
@@ -46,6 +50,12 @@ public final class LogReceiver {
     }
 
     private record Session(ConsulLog log, Set<String> senders, Guard guard) {}
+
+    private record Response(byte[] encoded, boolean success) {
+        static Response error(String message) {
+            return new Response(LeaderCodec.error(message), false);
+        }
+    }
 
     /** Held while a request is read and decoded, so that only one is in memory. */
     private final Lock reading = new ReentrantLock(true);
@@ -123,11 +133,20 @@ public final class LogReceiver {
 
     private void serve(Session following, SnapshotExchange connection) {
         try (connection) {
+            boolean withheld = false;
             for (int type = connection.input().read();
                     type >= 0 && touch(connection);
                     type = connection.input().read()) {
-                connection.output().write(handle(following, type, connection));
-                connection.output().flush();
+                Response response = handle(following, type, connection);
+                boolean more = connection.input().available() > 0;
+                withheld |= more && !response.success();
+                if (!withheld) {
+                    connection.output().write(response.encoded());
+                    connection.output().flush();
+                } else if (!more) {
+                    // Only now, so that the entries of the waiting requests are stored too.
+                    throw new IOException("a pipelined request failed");
+                }
             }
         } catch (IOException failure) {
             LOG.atDebug().addKeyValue("error", failure.getMessage()).log("closed a Raft connection from Consul");
@@ -136,22 +155,22 @@ public final class LogReceiver {
         }
     }
 
-    private byte[] handle(Session following, int type, SnapshotExchange connection) throws IOException {
+    private Response handle(Session following, int type, SnapshotExchange connection) throws IOException {
         LeaderMessage message = read(type, connection);
         if (message instanceof LeaderMessage.Snapshot snapshot) {
             // The leader reads no response until it has sent everything.
             connection.input().skipNBytes(snapshot.size());
         }
         if (!following.senders().contains(message.leaderId())) {
-            return LeaderCodec.error("the sender is not one of this datacenter's voters");
+            return Response.error("the sender is not one of this datacenter's voters");
         }
         try {
             // Store the entries even if they get no acknowledgment: those that race with the fence are in the tail.
             RaftResponse response = following.log().receive(message);
             following.guard().confirm(message.leaderId(), message.term());
-            return LeaderCodec.response(response);
+            return new Response(LeaderCodec.response(response), response.success());
         } catch (IOException refused) {
-            return LeaderCodec.error(String.valueOf(refused.getMessage()));
+            return Response.error(String.valueOf(refused.getMessage()));
         }
     }
 

@@ -20,6 +20,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -102,6 +103,21 @@ final class LogReceiverTest {
         assertThatThrownBy(() -> client.appendEntries(standby, entryAfter(100), TIMEOUT))
                 .hasMessageEndingWith("Praetor standby: no majority");
         assertThat(log.commit(101, 7)).isTrue();
+    }
+
+    @Test
+    void resetsTheConnectionInsteadOfFailingAPipelinedRequest() throws IOException {
+        receiver.follow(log, VOTERS, (_, _) -> {
+            throw new IOException("no majority");
+        });
+        ByteArrayOutputStream requests = new ByteArrayOutputStream();
+        requests.write(RaftCodec.encode(LEADER, entryAfter(100)));
+        requests.write(RaftCodec.encode(LEADER, entryAfter(101)));
+
+        assertThatThrownBy(() -> exchange(requests.toByteArray(), 1))
+                .isInstanceOf(SocketException.class)
+                .hasMessageContaining("reset");
+        assertThat(log.commit(102, 7)).isTrue();
     }
 
     @Test
