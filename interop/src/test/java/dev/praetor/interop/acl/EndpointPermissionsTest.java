@@ -48,6 +48,9 @@ class EndpointPermissionsTest {
     private static final Set<String> STRICTER_THAN_CONSUL =
             Set.of("GET /v1/agent/connect/ca/leaf/", "POST /v1/peering/establish");
 
+    /** Consul 1.21 responds to these with 404. */
+    private static final Pattern NEWER_THAN_CONSUL = Pattern.compile(" /v1/(operator/feature|imported-services)");
+
     private static final String LEAVE = "PUT /v1/agent/leave";
     private static final String RESTART = "PUT /v1/praetor/restart";
     private static final Set<String> FILTERED_OUTCOMES = Set.of("hidden", "silent");
@@ -93,6 +96,8 @@ class EndpointPermissionsTest {
         return PermissionRow.of("endpoint-rights.txt").stream()
                 .filter(row -> consul == null || !row.subject().contains(PRAETOR_PREFIX))
                 .filter(row -> consul == null || !STRICTER_THAN_CONSUL.contains(row.subject()))
+                .filter(row -> consul == null
+                        || !NEWER_THAN_CONSUL.matcher(row.subject()).find())
                 .map(row -> row.test(consul, this::check));
     }
 
