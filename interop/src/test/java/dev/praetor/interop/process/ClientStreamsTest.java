@@ -126,7 +126,10 @@ final class ClientStreamsTest {
                 : TestAgent.start(directory, flags);
         running.add(server);
         TestAgent client = client(pair != Pair.CONSUL_AND_OURS, server.lanAddress());
-        assertStreamed(client.get(WEB + "?cached"));
+        // An agent whose first stream is slow to open responds with an ordinary query meanwhile.
+        await().pollDelay(Duration.ZERO)
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertStreamed(client.get(WEB + "?cached")));
         List<Runnable> changes = List.of(
                 () -> client.put(
                         "/v1/agent/service/register",
