@@ -55,7 +55,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -96,7 +95,6 @@ public final class JRaftConsensus implements Consensus {
     private final RaftTransport.Registration registration;
     private final PeerId self;
     private final NodeImpl node;
-    private final AtomicInteger inFlight = new AtomicInteger();
     private final Proposer proposer;
     private final StallMonitor stalls;
     private final DiskWatch disk;
@@ -144,10 +142,7 @@ public final class JRaftConsensus implements Consensus {
                 : List.of();
         MeasuredLog measured = new MeasuredLog(log, () -> feed.latest().leading(), observer, disk);
         electionTimeout = settings.electionTimeout();
-        stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout, now -> {
-            generation.tick(now);
-            disk.tick(now);
-        });
+        stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout, this::tick);
         BackoffOptions backoff =
                 new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, stalls::allowanceMillis);
         TransportOptions options = EngineOptions.of(
@@ -236,6 +231,14 @@ public final class JRaftConsensus implements Consensus {
             FatalErrorHandler fatal) {
         EngineOptions.disableBufferPool();
         return new JRaftConsensus(settings, state, listener, transport, addresses, timers, observer, fatal);
+    }
+
+    private void tick(long nowNanos) {
+        generation.tick(nowNanos);
+        disk.tick(nowNanos);
+        if (disk.isBypassed()) {
+            proposer.abandonAll();
+        }
     }
 
     private long snapshotIndex() {
@@ -361,13 +364,12 @@ public final class JRaftConsensus implements Consensus {
         if (disk.rejectsWrites()) {
             return Reply.of(new Submission.NotAccepted("the leader's disk has stalled; run \"praetor doctor\""));
         }
-        if (inFlight.incrementAndGet() > CAPACITY) {
-            inFlight.decrementAndGet();
+        if (proposer.inFlight() >= CAPACITY) {
             return Reply.of(new Submission.NotAccepted(
                     "Raft is overloaded: " + CAPACITY + " commands are waiting to be applied"));
         }
         Proposal proposal = new Proposal(command, expectedTerm);
-        proposer.propose(proposal, inFlight);
+        proposer.propose(proposal);
         return proposal.reply();
     }
 
@@ -470,7 +472,7 @@ public final class JRaftConsensus implements Consensus {
                 lastTerm(positions.last(), current.term()),
                 positions.committed(),
                 positions.applied(),
-                inFlight.get(),
+                proposer.inFlight(),
                 machine.snapshotIndex(),
                 machine.snapshotTerm(),
                 contact.millis());

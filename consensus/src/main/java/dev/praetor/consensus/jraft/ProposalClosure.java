@@ -4,8 +4,8 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import dev.praetor.consensus.Proposal;
 import dev.praetor.consensus.Submission;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The JRaft callback for a proposal. The apply thread completes it if the command is applied; otherwise JRaft calls
@@ -14,11 +14,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ProposalClosure implements Closure {
 
     private final Proposal proposal;
-    private final AtomicInteger inFlight;
+    private final Set<ProposalClosure> inFlight;
     private final GroupCommit batches;
     private final AtomicBoolean responded = new AtomicBoolean();
 
-    ProposalClosure(Proposal proposal, AtomicInteger inFlight, GroupCommit batches) {
+    /** @param inFlight the set that this closure removes itself from when it completes */
+    ProposalClosure(Proposal proposal, Set<ProposalClosure> inFlight, GroupCommit batches) {
         this.batches = batches;
         this.proposal = proposal;
         this.inFlight = inFlight;
@@ -37,6 +38,11 @@ final class ProposalClosure implements Closure {
         complete(new Submission.NotAccepted("the leader's term changed"));
     }
 
+    /** Stops waiting for JRaft, which may have committed the command or may still do so. */
+    void abandon() {
+        complete(Statuses.LEADERSHIP_LOST);
+    }
+
     @Override
     public void run(Status status) {
         complete(Statuses.submission(status));
@@ -44,7 +50,7 @@ final class ProposalClosure implements Closure {
 
     private void complete(Submission submission) {
         if (responded.compareAndSet(false, true)) {
-            inFlight.decrementAndGet();
+            inFlight.remove(this);
             proposal.complete(submission);
             batches.completed(this);
         }

@@ -13,11 +13,12 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -30,6 +31,7 @@ final class Proposer {
     private final ScheduledExecutorService executor;
     private final FollowerHealth followers;
     private final GroupCommit batches;
+    private final Set<ProposalClosure> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicLong largeCommands = new AtomicLong();
 
     Proposer(NodeImpl node, ScheduledExecutorService executor, FollowerHealth followers) {
@@ -39,12 +41,10 @@ final class Proposer {
         batches = new GroupCommit(executor, this::schedule, this::appendBatch);
     }
 
-    /**
-     * @param inFlight decremented when the proposal completes
-     */
-    void propose(Proposal proposal, AtomicInteger inFlight) {
+    void propose(Proposal proposal) {
         ProposalClosure closure = new ProposalClosure(proposal, inFlight, batches);
         byte[] entry = CommandCodec.encode(proposal.command());
+        inFlight.add(closure);
         if (entry.length <= Chunks.MAX_UNCHUNKED_SIZE) {
             batches.add(List.of(task(entry, proposal.expectedTerm(), closure)));
             return;
@@ -56,6 +56,19 @@ final class Proposer {
                 .forEach(chunk -> tasks.add(task(chunk, proposal.expectedTerm(), chunkClosure)));
         tasks.add(task(chunks.getLast(), proposal.expectedTerm(), closure));
         batches.add(tasks);
+    }
+
+    /** Returns the number of proposals without a result. */
+    int inFlight() {
+        return inFlight.size();
+    }
+
+    /**
+     * Ends all proposals with an unknown outcome. JRaft cannot while its disk hangs: it stores the new term under the lock
+     * that appends wait for, and committed commands wait for the apply thread.
+     */
+    void abandonAll() {
+        inFlight.forEach(ProposalClosure::abandon);
     }
 
     /** Queues a small entry whose result nobody waits for, in order with the proposals. */

@@ -13,6 +13,8 @@ final class Statuses {
 
     static final String NOT_LEADER = Submission.NotAccepted.NOT_LEADER.reason();
 
+    static final Submission LEADERSHIP_LOST = new Submission.Unknown("leadership lost while committing log");
+
     /** JRaft's message for a command that it did not append. */
     static final String ENGINE_NOT_LEADER = "Is not leader.";
 
@@ -58,7 +60,7 @@ final class Statuses {
             if (message.startsWith("expected_term=")) {
                 return new Submission.NotAccepted("the leader's term changed");
             }
-            return new Submission.Unknown("leadership lost while committing log");
+            return LEADERSHIP_LOST;
         }
         return new Submission.Unknown(message);
     }

@@ -36,6 +36,10 @@ final class DurableNode implements AutoCloseable {
     }
 
     DurableNode(Path directory, FatalErrorHandler handler) {
+        this(directory, handler, NO_OP_LISTENER);
+    }
+
+    DurableNode(Path directory, FatalErrorHandler handler, CommitListener listener) {
         Member self = new Member("6f1c5b1e-9d6b-4a47-8f0e-3f2c7d1a0b11", "127.0.0.1:8300", true);
         JRaftSettings settings =
                 new JRaftSettings(self, List.of(self), directory, Duration.ofMillis(300), Duration.ofMillis(30), 300);
@@ -43,7 +47,7 @@ final class DurableNode implements AutoCloseable {
             consensus = JRaftConsensus.start(
                     settings,
                     new StateMachine(),
-                    NO_OP_LISTENER,
+                    listener,
                     new InProcessTransport(timers),
                     _ -> "",
                     timers,

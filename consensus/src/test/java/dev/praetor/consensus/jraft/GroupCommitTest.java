@@ -11,10 +11,10 @@ import dev.praetor.consensus.Proposal;
 import dev.praetor.consensus.Submission;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ class GroupCommitTest {
     private Task propose() {
         Task task = new Task();
         Proposal proposal = new Proposal(Commands.set("key", "value"), Consensus.ANY_TERM);
-        task.setDone(new ProposalClosure(proposal, new AtomicInteger(), batches));
+        task.setDone(new ProposalClosure(proposal, new HashSet<>(), batches));
         batches.add(List.of(task));
         return task;
     }
