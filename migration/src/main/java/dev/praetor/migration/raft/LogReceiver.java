@@ -27,9 +27,13 @@ import org.slf4j.LoggerFactory;
  * applied the TLS rules for Raft connections. Each connection has a virtual thread, which handles pipelined requests in
  * order. Thread-safe.
  *
- * <p>A failure is never the response to a request that has another one behind it. Consul's leader would stop reading
- * responses but could still send a request, and then deadlocks: it replicates no more to this server, and hangs when it
- * shuts down. The connection is reset instead, which makes that request fail.
+ * <p>An error in a pipeline can deadlock Consul's leader. It stops reading responses, and if it then sends another
+ * request, it replicates no more to this server and hangs at shutdown. A pipelined request looks like any other, and the
+ * next one may still be in transit. So when an AppendEntries fails, the connection is reset instead, which makes the
+ * leader's next send fail. Heartbeats are never pipelined, so they still report the error for Consul's log.
+ *
+ * <p>A log mismatch is not an error, and gets its usual rejection. The leader needs those to find the matching index,
+ * and starts a pipeline only after it has found it.
  */
 public final class LogReceiver {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
@@ -50,12 +54,6 @@ public final class LogReceiver {
     }
 
     private record Session(ConsulLog log, Set<String> senders, Guard guard) {}
-
-    private record Response(byte[] encoded, boolean success) {
-        static Response error(String message) {
-            return new Response(LeaderCodec.error(message), false);
-        }
-    }
 
     /** Held while a request is read and decoded, so that only one is in memory. */
     private final Lock reading = new ReentrantLock(true);
@@ -133,20 +131,11 @@ public final class LogReceiver {
 
     private void serve(Session following, SnapshotExchange connection) {
         try (connection) {
-            boolean withheld = false;
             for (int type = connection.input().read();
                     type >= 0 && touch(connection);
                     type = connection.input().read()) {
-                Response response = handle(following, type, connection);
-                boolean more = connection.input().available() > 0;
-                withheld |= more && !response.success();
-                if (!withheld) {
-                    connection.output().write(response.encoded());
-                    connection.output().flush();
-                } else if (!more) {
-                    // Only now, so that the entries of the waiting requests are stored too.
-                    throw new IOException("a pipelined request failed");
-                }
+                connection.output().write(handle(following, type, connection));
+                connection.output().flush();
             }
         } catch (IOException failure) {
             LOG.atDebug().addKeyValue("error", failure.getMessage()).log("closed a Raft connection from Consul");
@@ -155,22 +144,35 @@ public final class LogReceiver {
         }
     }
 
-    private Response handle(Session following, int type, SnapshotExchange connection) throws IOException {
+    private byte[] handle(Session following, int type, SnapshotExchange connection) throws IOException {
         LeaderMessage message = read(type, connection);
         if (message instanceof LeaderMessage.Snapshot snapshot) {
             // The leader reads no response until it has sent everything.
             connection.input().skipNBytes(snapshot.size());
         }
         if (!following.senders().contains(message.leaderId())) {
-            return Response.error("the sender is not one of this datacenter's voters");
+            return LeaderCodec.error("the sender is not one of this datacenter's voters");
         }
         try {
             // Store the entries even if they get no acknowledgment: those that race with the fence are in the tail.
             RaftResponse response = following.log().receive(message);
             following.guard().confirm(message.leaderId(), message.term());
-            return new Response(LeaderCodec.response(response), response.success());
+            return LeaderCodec.response(response);
         } catch (IOException refused) {
-            return Response.error(String.valueOf(refused.getMessage()));
+            if (message instanceof LeaderMessage.Entries request && !request.isHeartbeat()) {
+                storeWaiting(following, connection);
+                throw refused;
+            }
+            return LeaderCodec.error(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    /** Stores the entries of the requests that have already arrived, which a reset would discard. */
+    private void storeWaiting(Session following, SnapshotExchange connection) throws IOException {
+        while (connection.input().available() > 0
+                && read(connection.input().read(), connection) instanceof LeaderMessage.Entries request
+                && following.senders().contains(request.leaderId())) {
+            following.log().receive(request);
         }
     }
 

@@ -95,14 +95,27 @@ final class LogReceiverTest {
     }
 
     @Test
-    void storesButDoesNotAcknowledgeTheEntriesOfAnUnconfirmedLeader() {
+    void storesButDoesNotAcknowledgeTheEntriesOfAnUnconfirmedLeader() throws IOException {
         receiver.follow(log, VOTERS, (_, _) -> {
             throw new IOException("no majority");
         });
+        byte[] request = RaftCodec.encode(LEADER, entryAfter(100));
 
-        assertThatThrownBy(() -> client.appendEntries(standby, entryAfter(100), TIMEOUT))
-                .hasMessageEndingWith("Praetor standby: no majority");
+        assertThatThrownBy(() -> exchange(request, 1))
+                .isInstanceOf(SocketException.class)
+                .hasMessageContaining("reset");
         assertThat(log.commit(101, 7)).isTrue();
+        assertThatThrownBy(() -> client.appendEntries(standby, AppendEntries.heartbeat(7), TIMEOUT))
+                .hasMessageEndingWith("Praetor standby: no majority");
+    }
+
+    @Test
+    void rejectsEntriesThatDoNotFollowItsLog() throws IOException {
+        receiver.follow(log, VOTERS, (_, _) -> {});
+        client.appendEntries(standby, entryAfter(100), TIMEOUT).requireSuccess();
+
+        assertThat(client.appendEntries(standby, entryAfter(200), TIMEOUT).success())
+                .isFalse();
     }
 
     @Test
