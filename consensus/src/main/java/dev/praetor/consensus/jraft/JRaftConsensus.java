@@ -358,7 +358,7 @@ public final class JRaftConsensus implements Consensus {
         if (!generation.writes().isOpen()) {
             return generation.writes().defer(() -> apply(command, expectedTerm));
         }
-        if (isDeposed() || (generation.isLeadingRecovery() && !recovery.skipLostIndexes())) {
+        if (isDeposed() || disk.isBypassed() || (generation.isLeadingRecovery() && !recovery.skipLostIndexes())) {
             return Reply.of(Submission.NotAccepted.NOT_LEADER);
         }
         if (disk.rejectsWrites()) {

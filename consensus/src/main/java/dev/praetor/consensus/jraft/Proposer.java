@@ -64,8 +64,8 @@ final class Proposer {
     }
 
     /**
-     * Ends all proposals with an unknown outcome. JRaft cannot while its disk hangs: it stores the new term under the lock
-     * that appends wait for, and committed commands wait for the apply thread.
+     * Ends all proposals with an unknown outcome. JRaft cannot end them while its disk hangs, because it stores the new
+     * term under the lock that appends wait for, and committed commands wait for the apply thread.
      */
     void abandonAll() {
         inFlight.forEach(ProposalClosure::abandon);

@@ -57,6 +57,8 @@ final class StalledLeaderTest {
 
                 assertThat(Commands.await(write)).isInstanceOf(Submission.Unknown.class);
                 assertThat(consensus.stats().fsmPending()).isZero();
+                Reply<Submission> later = consensus.apply(Commands.set("key", "later"), Consensus.ANY_TERM);
+                assertThat(Commands.await(later)).isEqualTo(Submission.NotAccepted.NOT_LEADER);
             } finally {
                 diskWorks.complete(null);
             }
