@@ -22,6 +22,12 @@ final class DecodedResponseCache {
     /** Counts wire bytes; the cached objects take several times as much. */
     private static final int MAX_BYTES = 4 * 1024 * 1024;
 
+    /**
+     * Bounds the small responses, whose encodings can take far more than their wire bytes. For example, all names that do
+     * not exist share one empty response for each index, and each name adds its own DNS response to it.
+     */
+    static final int MAX_RESPONSES = 1024;
+
     /** The number of times that a response must arrive before it is stored. */
     static final int POPULAR_ARRIVALS = 8;
 
@@ -33,7 +39,7 @@ final class DecodedResponseCache {
      */
     private volatile @Nullable AtomicLongArray arrivals;
 
-    private final BoundedCache<Received, RpcResponse<?>> replies = new BoundedCache<>(Integer.MAX_VALUE, MAX_BYTES);
+    private final BoundedCache<Received, RpcResponse<?>> replies = new BoundedCache<>(MAX_RESPONSES, MAX_BYTES);
 
     /** The raw response to a method. */
     private record Received(String method, byte[] body, int hash) {

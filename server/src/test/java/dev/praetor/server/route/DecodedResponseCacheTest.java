@@ -75,6 +75,15 @@ class DecodedResponseCacheTest {
     }
 
     @Test
+    void boundsTheNumberOfSmallResponses() {
+        RpcResponse<IndexedServices> first = readUntilStored("web", 1);
+        for (int number = 0; number < DecodedResponseCache.MAX_RESPONSES; number++) {
+            readUntilStored("web", 2 + number);
+        }
+        assertThat(read("web", 1)).isNotSameAs(first);
+    }
+
+    @Test
     void cachesOnlyCatalogResponses() {
         byte[] body = CallBodies.encode(Nothing.INSTANCE, StatusMethods.PING.replyCodec());
         assertThat(replies.read(StatusMethods.PING, body).encodings()).isEqualTo(Encodings.NONE);
