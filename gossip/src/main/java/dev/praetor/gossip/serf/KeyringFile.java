@@ -7,6 +7,7 @@ import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.json.JsonSyntaxException;
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.base.text.TextDecoder;
+import dev.praetor.base.text.TextException;
 import dev.praetor.gossip.codec.Keyring;
 import dev.praetor.gossip.codec.KeyringException;
 import java.io.IOException;
@@ -51,6 +52,8 @@ public final class KeyringFile {
             }
         } catch (JsonSyntaxException malformed) {
             throw new KeyringException(malformed.messageWithPosition() + ": " + path);
+        } catch (TextException undecodable) {
+            throw new KeyringException(undecodable.text() + ": " + path);
         }
         if (keys.isEmpty()) {
             throw new KeyringException("no keys present in keyring: " + path);

@@ -61,8 +61,8 @@ class KeyringFileTest {
     void namesADamagedFileAndTheFix() throws IOException {
         Path path = directory.resolve("local.keyring");
         String valid = "[\"" + KEY + "\"]";
-        for (String damaged : List.of("", valid.substring(0, 10), valid + valid, "[]")) {
-            file(damaged);
+        for (String damaged : List.of("", valid.substring(0, 10), valid + valid, "[]", "[\"Á" + KEY + "\"]")) {
+            Files.writeString(path, damaged, StandardCharsets.ISO_8859_1);
             assertThatThrownBy(() -> KeyringSetup.of(KEY, path, "LAN", new LogSystem().getLogger("agent")))
                     .isInstanceOf(KeyringException.class)
                     .hasMessageContaining(path + "; copy the file from another agent, or delete it")

@@ -3,6 +3,7 @@ package dev.praetor.agent.start;
 import dev.praetor.agent.local.PrivateFiles;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.base.text.TextDecoder;
+import dev.praetor.base.text.TextException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +31,8 @@ record NodeIdFile(Path path, boolean raftData) {
             String id = configured.isEmpty() ? generated : configured;
             PrivateFiles.write(path, id.getBytes(StandardCharsets.UTF_8));
             return id;
+        } catch (TextException undecodable) {
+            throw new StartException("failed to setup node ID: " + undecodable.text() + ": " + path + "; " + remedy());
         } catch (IOException e) {
             throw new StartException("failed to setup node ID: open " + path + ": " + FileErrors.reason(e));
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -62,8 +63,8 @@ class DataDirectoryTest {
     @Test
     void namesANodeIdFileThatCannotBeRecovered() throws IOException {
         Path file = parent.resolve("node-id");
-        for (String damaged : List.of(ID.substring(0, 20), ID + "\n" + GENERATED)) {
-            Files.writeString(file, damaged);
+        for (String damaged : List.of(ID.substring(0, 20), ID + "\n" + GENERATED, "Á" + ID.substring(1))) {
+            Files.writeString(file, damaged, StandardCharsets.ISO_8859_1);
             assertThatThrownBy(() -> DataDirectory.open(parent).nodeId("", GENERATED))
                     .hasMessageContaining(file + "; write the node's ID into the file, or delete the file");
         }
