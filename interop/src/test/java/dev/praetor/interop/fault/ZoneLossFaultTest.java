@@ -36,6 +36,7 @@ final class ZoneLossFaultTest {
     @Test
     void acceptsWritesAfterLosingAZoneAndThenAVoter() throws IOException {
         Profile.require("fault");
+        Path client = buildGoClient();
         try (Cluster cluster =
                 Cluster.start(Layout.of(REPLICA, false, 0, false), directory, ZoneLossFaultTest::flags)) {
             Operator operator = new Operator(cluster);
@@ -44,7 +45,7 @@ final class ZoneLossFaultTest {
                 assertThat(operator.voters(replica))
                         .map(ZoneLossFaultTest::zone)
                         .containsExactly(1, 2, 3);
-                assertThat(decodedByGoClient(replica)).isEqualTo(EXPECTED);
+                assertThat(decodedBy(client, replica)).isEqualTo(EXPECTED);
             });
             assertThat(operator.put(replica, "/v1/kv/zones/before", "").ok()).isTrue();
 
@@ -87,17 +88,19 @@ final class ZoneLossFaultTest {
                 "-hcl=autopilot { redundancy_zone_tag = \"zone\", last_contact_threshold = \"2s\" }");
     }
 
-    private String decodedByGoClient(ServerProcess server) {
-        Path module = directory.resolve("go");
-        if (!Files.exists(module)) {
-            ExternalProgram.require("go");
-            assertThat(module.toFile().mkdir()).isTrue();
-            ExternalProgram.copy("go-autopilot", module);
-            ExternalProgram.run(module, Map.of(), "go", "build", "-o", "state", ".");
-        }
+    /** With an empty build cache, this can take longer than the test waits for the cluster. */
+    private Path buildGoClient() throws IOException {
+        ExternalProgram.require("go");
+        Path module = Files.createDirectory(directory.resolve("go"));
+        ExternalProgram.copy("go-autopilot", module);
+        ExternalProgram.run(module, Map.of(), "go", "build", "-o", "state", ".");
+        return module.resolve("state");
+    }
+
+    private String decodedBy(Path client, ServerProcess server) {
         return ExternalProgram.run(
-                module,
+                directory,
                 Map.of("CONSUL_HTTP_ADDR", server.address() + ":" + ((InetSocketAddress) server.http()).getPort()),
-                module.resolve("state").toString());
+                client.toString());
     }
 }
