@@ -7,6 +7,7 @@ export function renderLikeGitHub(md: MarkdownRenderer): void {
     md.disable('emoji');
     hideComments(md);
     linkToPages(md);
+    labelWideTables(md);
     renderFences(md);
     // Vue would evaluate `{{…}}`.
     const render = md.render.bind(md);
@@ -39,6 +40,29 @@ function linkToPages(md: MarkdownRenderer): void {
             const [, path, anchor = ''] = /^([^#:]+)(#.*)?$/.exec(link.attrGet('href') ?? '') ?? [];
             if (path !== undefined) {
                 link.attrSet('href', `/${pageOf(join(dirname((env as MarkdownEnv).relativePath), path))}${anchor}`);
+            }
+        }
+    });
+}
+
+/** A phone has no room for sentences in four columns. Gives such cells their column's name, so that they can stack. */
+function labelWideTables(md: MarkdownRenderer): void {
+    md.core.ruler.push('labels', ({ tokens }) => {
+        const textOf = (cell: number) => (tokens[cell + 1]?.children ?? []).map((child) => child.content).join('');
+        let labels: string[] = [];
+        let cells: number[] = [];
+        for (const [index, { type }] of tokens.entries()) {
+            if (type === 'table_open') {
+                labels = [];
+                cells = [];
+            } else if (type === 'th_open') {
+                labels.push(textOf(index));
+            } else if (type === 'td_open') {
+                cells.push(index);
+            } else if (type === 'table_close' && labels.length >= 4 && cells.some((cell) => textOf(cell).length > 50)) {
+                for (const [position, cell] of cells.entries()) {
+                    tokens[cell]?.attrSet('data-label', labels[position % labels.length] ?? '');
+                }
             }
         }
     });
