@@ -72,6 +72,13 @@ test('on a phone, the menu lists every page', async ({ page }) => {
     await expect(page.getByRole('heading', { level: 1 })).toContainText('Ports');
 });
 
+test('on a phone, the last column of a wide table needs no sideways scrolling', async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    await open(page, '/docs/reference/settings.html');
+    const description = page.getByText('Time for which a request waits for a leader.');
+    expect(await description.evaluate((cell) => cell.getBoundingClientRect().right)).toBeLessThanOrEqual(PHONE.width);
+});
+
 test('search finds tasks, settings, commands and errors', async ({ page }) => {
     await open(page, '/');
     await page.getByRole('button', { name: 'Search' }).click();
