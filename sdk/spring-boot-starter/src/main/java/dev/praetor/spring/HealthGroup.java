@@ -100,7 +100,7 @@ final class HealthGroup {
     private synchronized CompletableFuture<Optional<String>> result(Duration timeout) {
         if (evaluation.isDone()) {
             evaluation = client.async(this::evaluate);
-            Optional<String> slow = describe("did not respond within " + timeout.toSeconds() + "s");
+            Optional<String> slow = describe("did not respond within " + timeout.toMillis() / 1000.0 + "s");
             result = evaluation.copy().completeOnTimeout(slow, timeout.toMillis(), TimeUnit.MILLISECONDS);
         }
         return result;

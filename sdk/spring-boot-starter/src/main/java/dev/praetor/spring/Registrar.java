@@ -132,11 +132,15 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
         return service;
     }
 
-    /** Runs before each heartbeat. A slow group gets two intervals, because the check expires after three. */
+    /**
+     * Runs before each heartbeat. The check expires three intervals after the previous one, so two remain. A slow group
+     * gets one and a half, which leaves time to report the reason. After an expiry, the status would not change again,
+     * and the catalog would show "TTL expired" for minutes.
+     */
     private Optional<String> problem(@Nullable HealthGroup group) {
         Optional<String> health = group == null || unavailability().isPresent()
                 ? unavailability()
-                : group.problem(settings.heartbeat().multipliedBy(2));
+                : group.problem(settings.heartbeat().multipliedBy(3).dividedBy(2));
         // The state may have changed meanwhile, and this report may arrive after the one for that change.
         return unavailability().or(() -> health);
     }

@@ -74,7 +74,7 @@ final class HealthGroupTest {
                 (GenericApplicationContext context) -> context.registerBean(Database.class, () -> database));
         try (ConfigurableApplicationContext context = application.run(
                 "--spring.application.name=shop",
-                "--praetor.service.heartbeat=1s",
+                "--praetor.service.heartbeat=3s",
                 "--management.endpoint.health.probes.enabled=true",
                 "--management.endpoint.health.group.readiness.include=readinessState,db,praetor",
                 "--management.endpoint.health.group.readiness.status.order=FATAL,DOWN,OUT_OF_SERVICE,UP,UNKNOWN",
@@ -94,7 +94,7 @@ final class HealthGroupTest {
 
             database.responding.acquireUninterruptibly();
             try {
-                awaitCheck(client, Health.CRITICAL, "The health group readiness did not respond within 2s.");
+                awaitCheck(client, Health.CRITICAL, "The health group readiness did not respond within 4.5s.");
                 assertThat(database.waiting).hasValue(1);
 
                 // A later heartbeat does not wait for an overdue evaluation, which could make the check pass.
