@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The proxies that a server configures: those registered with its own agent, and all others in the catalog. */
@@ -87,10 +86,9 @@ public record CatalogRegistrations(Registrations local, Watches watches, Timers 
 
         @Override
         public synchronized void changed(RpcResponse<Indexed<Tracked<NodeServiceList>>> result) {
-            List<NodeService> found = result.value().value().value().services();
+            List<NodeService> found = result.value().value().value().servicesOf(node);
             if (!stopped) {
-                listener.accept(Stream.ofNullable(found)
-                        .flatMap(List::stream)
+                listener.accept(found.stream()
                         .filter(service -> service.id().equals(proxyId))
                         .findFirst()
                         .map(service -> new Registration(service, "", List.of())));

@@ -303,7 +303,8 @@ public final class PeerRedirect {
         Map<String, NodeService> services =
                 Objects.requireNonNullElse(found == null ? null : found.services(), Map.of());
         NodeService service = services.get(SERVICE);
-        if (node == null || service == null) {
+        // An unknown name can match another node's ID as a prefix.
+        if (node == null || service == null || !name.equalsIgnoreCase(node.node())) {
             throw new IOException("the server " + name + " is not in the catalog; try again");
         }
         return new Entry(node, service, services.size());

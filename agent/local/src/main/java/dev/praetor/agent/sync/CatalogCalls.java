@@ -135,7 +135,7 @@ final class CatalogCalls {
         if (services == null) {
             return new RemoteView(false, null, checks);
         }
-        return new RemoteView(RemoteView.sameNode(services.node(), node), services.services(), checks);
+        return new RemoteView(RemoteView.sameNode(services.node(), node), services.servicesOf(node.name()), checks);
     }
 
     /**

@@ -18,6 +18,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.build.Seed;
+import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.removal.PendingRemoval;
 import java.io.IOException;
@@ -106,6 +107,17 @@ class AntiEntropyTest {
         local.update(snapshot -> snapshot.withoutService("web"));
         assertThat(writes()).containsExactly("-service web");
         assertThat(catalog.reads).isEqualTo(1);
+    }
+
+    @Test
+    void ignoresTheServicesOfANodeThatMatchedByItsIdPrefix() {
+        catalog.node = new NodeBuilder().id("other-id").node("other").build();
+        for (String id : List.of("web", "foreign")) {
+            catalog.services.put(id, new NodeServiceBuilder().id(id).service(id).build());
+        }
+        service("web");
+        start();
+        assertThat(writes()).containsExactly("node", "+service web");
     }
 
     @Test
