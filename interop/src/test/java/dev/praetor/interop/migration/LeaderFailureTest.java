@@ -81,7 +81,8 @@ final class LeaderFailureTest {
                 datacenter.verify();
                 assertThat(victim.isRunning()).as(victim::log).isTrue();
             }
-            datacenter.awaitReady();
+            // The last interrupted move may have finished, and repeating it would only return its result.
+            datacenter.prepare(direction);
             datacenter.move(direction);
         }
     }
