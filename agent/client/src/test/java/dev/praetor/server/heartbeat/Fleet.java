@@ -178,6 +178,9 @@ final class Fleet implements AutoCloseable {
         /** Runs when the sender would resolve its configured names again. */
         Runnable onInterrupted = () -> {};
 
+        /** Runs before the sender's next heartbeat. */
+        Runnable onResponse = () -> {};
+
         String token;
         String tokenError = "";
         boolean admitted;
@@ -217,6 +220,7 @@ final class Fleet implements AutoCloseable {
 
         @Override
         public void responded(HeartbeatResponse response) {
+            onResponse.run();
             status = response.status();
             tokenError = response.tokenError();
             admitted = response.admits();

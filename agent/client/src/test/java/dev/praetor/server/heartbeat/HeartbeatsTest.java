@@ -38,6 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HeartbeatsTest {
 
@@ -300,17 +301,27 @@ class HeartbeatsTest {
                 .toList();
     }
 
-    @Test
-    void agentFindsAServerInTimeAmongManySilentAddresses() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void agentFindsAServerInTimeAmongManySilentAddresses(boolean lastResponseArrives) {
         Agent web = fleet.join(Fleet.details("web", 1), "", List.of(), List.of(Fleet.SERVERS.get(1)));
         fleet.advance(2);
         List<InetSocketAddress> others = new ArrayList<>(deadAddresses(20));
         others.addAll(Fleet.SERVERS.subList(1, 3));
-        web.sender.setLearned(others);
-        for (int round = 0; round < 6; round++) {
+        for (int round = 0; round < 40; round++) {
+            // Addresses that return get new random positions.
+            web.sender.setLearned(Fleet.SERVERS.subList(1, 3));
+            web.sender.setLearned(others);
             web.unreachable.clear();
-            web.unreachable.add(Fleet.SERVERS.indexOf(web.sender.server().address()));
+            int server = Fleet.SERVERS.indexOf(web.sender.server().address());
+            if (lastResponseArrives) {
+                // The worst case: the next heartbeat is lost, so the agent notices a whole interval later.
+                web.onResponse = () -> web.unreachable.add(server);
+            } else {
+                web.unreachable.add(server);
+            }
             fleet.advance(30);
+            assertThat(web.server()).isNotEqualTo(server);
         }
         assertThat(fleet.everCritical).isEmpty();
     }

@@ -26,7 +26,7 @@ final class ServerCandidates {
     static final int MAX_CONFIGURED = 64;
 
     /** Enough for a healthy server to respond, so that most attempts cost only one handshake. */
-    private static final Duration MIN_STAGGER = Duration.ofMillis(250);
+    private static final Duration MIN_STAGGER = Duration.ofMillis(200);
 
     private final RandomGenerator random;
 
@@ -117,11 +117,18 @@ final class ServerCandidates {
     }
 
     /**
-     * Returns how long an attempt may stay without a response before the next one starts beside it. A round then fits in
-     * the time that an agent has left when it gives up on its server. With up to three addresses, attempts do not overlap.
+     * Returns how long an attempt may stay without a response before the next one starts beside it. With up to three
+     * addresses, attempts do not overlap.
+     *
+     * <p>Every other address must be tried before the agent fails. The least time remains if a response arrives but the
+     * next heartbeat is lost: by default, the agent then gives up on its server after 13 of its 18 seconds. A tenth of
+     * the rest is kept for the new server's report.
      */
     Duration stagger(HeartbeatTimings timings) {
-        Duration share = timings.patience().multipliedBy(3).dividedBy(Math.max(1, size()));
+        Duration remaining = timings.expiry().minus(timings.interval()).minus(timings.overdue());
+        // The server that failed needs no attempt, and the first of the others starts at once.
+        int gaps = Math.max(1, size() - 2);
+        Duration share = remaining.multipliedBy(9).dividedBy(10).dividedBy(gaps);
         return share.compareTo(MIN_STAGGER) < 0 ? MIN_STAGGER : share;
     }
 

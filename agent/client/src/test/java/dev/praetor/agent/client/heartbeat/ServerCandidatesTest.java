@@ -43,11 +43,11 @@ class ServerCandidatesTest {
     @Test
     void attemptsOverlapOnlyIfARoundWouldTakeTooLong() {
         candidates.setLearned(ports(1, 4));
-        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).isEqualTo(HeartbeatTimings.DEFAULT.patience());
+        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).isGreaterThan(HeartbeatTimings.DEFAULT.patience());
         candidates.addConfigured(ports(4, 7));
-        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).hasMillis(1500);
+        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).hasMillis(1125);
         candidates.addConfigured(ports(4, 68));
-        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).hasMillis(250);
+        assertThat(candidates.stagger(HeartbeatTimings.DEFAULT)).hasMillis(200);
     }
 
     @Test
