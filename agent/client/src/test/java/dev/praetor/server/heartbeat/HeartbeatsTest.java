@@ -327,6 +327,16 @@ class HeartbeatsTest {
     }
 
     @Test
+    void silentConfiguredAddressDoesNotHoldUpTheLearnedOnes() {
+        Agent web = fleet.join(
+                Fleet.details("web", 1), "", deadAddresses(1), deadAddresses(21).subList(1, 21));
+        fleet.advance(2);
+        // One attempt about every 240 ms, although the configured address has every second turn and is still being
+        // tried.
+        assertThat(web.calls).isGreaterThanOrEqualTo(8);
+    }
+
+    @Test
     void agentLearnsItsLoadBalancersNewAddressAtTheFirstFailure() {
         List<InetSocketAddress> old = new ArrayList<>(List.of(Fleet.SERVERS.get(1)));
         Agent web = fleet.join(Fleet.details("web", 1), "", old, List.of());

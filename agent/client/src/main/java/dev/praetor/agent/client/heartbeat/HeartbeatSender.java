@@ -195,15 +195,15 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     /** Does nothing if the next attempt must wait for one in flight, whose failure calls this again. */
     private void tryNext() {
-        InetSocketAddress address = candidates.peek();
-        isIdle = address == null && inFlight.isEmpty();
+        int size = candidates.size();
+        isIdle = size == 0 && inFlight.isEmpty();
+        if (size == 0 || failures % size + inFlight.size() >= size) {
+            return;
+        }
+        InetSocketAddress address = candidates.next(inFlight.keySet());
         if (address == null) {
             return;
         }
-        if (inFlight.containsKey(address) || failures % candidates.size() + inFlight.size() >= candidates.size()) {
-            return;
-        }
-        candidates.next();
         call(serverAt(address), false);
         Duration stagger = candidates.stagger(timings);
         if (stagger.compareTo(timings.patience()) < 0) {

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -96,33 +97,39 @@ final class ServerCandidates {
         return configured.size() + learned.size();
     }
 
-    /** Returns the address to try next, or null if there is none. */
+    /**
+     * Returns the address to try next and counts it as tried, or returns null if there is none.
+     *
+     * @param busy the addresses that are still being tried. A kind whose next address is busy keeps its turn, and the
+     *     other kind goes first
+     */
     @Nullable
-    InetSocketAddress peek() {
+    InetSocketAddress next(Set<InetSocketAddress> busy) {
         boolean learnedIsNext = learnedWorked ? attempts % 2 == 0 : attempts % 3 == 2;
-        List<InetSocketAddress> order =
-                configured.isEmpty() || (learnedIsNext && !learned.isEmpty()) ? learned : configured;
-        return order.isEmpty() ? null : order.getFirst();
+        InetSocketAddress address = take(learnedIsNext ? learned : configured, busy);
+        if (address == null) {
+            return take(learnedIsNext ? configured : learned, busy);
+        }
+        attempts++;
+        return address;
     }
 
-    /** Like {@link #peek}, and counts the address as tried. */
-    @Nullable
-    InetSocketAddress next() {
-        InetSocketAddress address = peek();
-        if (address != null) {
-            attempts++;
-            moveToEnd(address);
+    private static @Nullable InetSocketAddress take(List<InetSocketAddress> order, Set<InetSocketAddress> busy) {
+        if (order.isEmpty() || busy.contains(order.getFirst())) {
+            return null;
         }
-        return address;
+        order.add(order.removeFirst());
+        return order.getLast();
     }
 
     /**
      * Returns how long an attempt may stay without a response before the next one starts beside it. With up to three
      * addresses, attempts do not overlap.
      *
-     * <p>Every other address must be tried before the agent fails. The least time remains if a response arrives but the
+     * <p>A round should fit in the time before the agent fails. The least time remains if a response arrives but the
      * next heartbeat is lost: by default, the agent then gives up on its server after 13 of its 18 seconds. A tenth of
-     * the rest is kept for the new server's report.
+     * the rest is a margin for the new server's report. This is no guarantee: a round that repeats an address of the
+     * shorter list leaves the last of the longer list to the next round.
      */
     Duration stagger(HeartbeatTimings timings) {
         Duration remaining = timings.expiry().minus(timings.interval()).minus(timings.overdue());

@@ -7,6 +7,7 @@ import dev.praetor.model.heartbeat.HeartbeatTimings;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,12 +21,12 @@ class ServerCandidatesTest {
     }
 
     private List<InetSocketAddress> take(int count) {
-        return Stream.generate(candidates::next).limit(count).toList();
+        return Stream.generate(() -> candidates.next(Set.of())).limit(count).toList();
     }
 
     @Test
     void hasNoAddressAtFirst() {
-        assertThat(candidates.next()).isNull();
+        assertThat(candidates.next(Set.of())).isNull();
     }
 
     @Test
@@ -37,7 +38,7 @@ class ServerCandidatesTest {
         assertThat(List.of(tried.get(0), tried.get(2), tried.get(4))).containsExactlyInAnyOrderElementsOf(ports(1, 4));
         assertThat(List.of(tried.get(1), tried.get(3), tried.get(5))).containsOnly(balancer);
         candidates.worked(balancer);
-        assertThat(candidates.next()).isEqualTo(balancer);
+        assertThat(candidates.next(Set.of())).isEqualTo(balancer);
     }
 
     @Test
