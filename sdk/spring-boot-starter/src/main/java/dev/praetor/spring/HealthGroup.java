@@ -2,6 +2,7 @@ package dev.praetor.spring;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.client.PraetorClient;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +101,8 @@ final class HealthGroup {
     private synchronized CompletableFuture<Optional<String>> result(Duration timeout) {
         if (evaluation.isDone()) {
             evaluation = client.async(this::evaluate);
-            Optional<String> slow = describe("did not respond within " + timeout.toMillis() / 1000.0 + "s");
+            BigDecimal seconds = BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros();
+            Optional<String> slow = describe("did not respond within " + seconds.toPlainString() + "s");
             result = evaluation.copy().completeOnTimeout(slow, timeout.toMillis(), TimeUnit.MILLISECONDS);
         }
         return result;

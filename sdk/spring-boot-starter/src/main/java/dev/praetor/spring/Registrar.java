@@ -133,9 +133,9 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
     }
 
     /**
-     * Runs before each heartbeat. The check expires three intervals after the previous one, so two remain. A slow group
-     * gets one and a half, which leaves time to report the reason. After an expiry, the status would not change again,
-     * and the catalog would show "TTL expired" for minutes.
+     * Runs before each heartbeat. The check expires three intervals after the previous heartbeat, so two remain. A slow
+     * group gets one and a half, which leaves time to report the reason. After an expiry, the status would not change
+     * again, and the catalog would show "TTL expired" for minutes.
      */
     private Optional<String> problem(@Nullable HealthGroup group) {
         Optional<String> health = group == null || unavailability().isPresent()
