@@ -33,9 +33,9 @@ public record CatalogPreflight(ServerContext context, ConsulServers consul) {
             var node = new NodeSpecificRequest(context.datacenter(), server.name(), "", false, options);
             registrations.add(ServerRegistrations.of(
                     server.name(),
-                    Lists.orEmpty(consul.query(source, CatalogMethods.NODE_SERVICE_LIST, node)
+                    consul.query(source, CatalogMethods.NODE_SERVICE_LIST, node)
                             .nodeServices()
-                            .services()),
+                            .servicesOf(server.name()),
                     Lists.orEmpty(consul.query(source, HealthMethods.NODE_CHECKS, node)
                             .healthChecks())));
         }

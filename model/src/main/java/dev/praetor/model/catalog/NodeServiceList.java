@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeServiceList(@Nullable Node node, @Nullable List<NodeService> services) {
 
     /**
-     * Returns the services, or none unless they belong to the node with this name or full ID. Servers read an unknown
+     * Returns the services, or an empty list if the node lacks this name or full ID. Servers read an unknown
      * name as an ID prefix, so the response for {@code db1} can describe any node whose ID starts with {@code db}.
      */
     public List<NodeService> servicesOf(String nameOrId) {

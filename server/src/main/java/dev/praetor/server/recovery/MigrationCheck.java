@@ -1,6 +1,5 @@
 package dev.praetor.server.recovery;
 
-import dev.praetor.base.Lists;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.MismatchTag;
@@ -35,10 +34,10 @@ final class MigrationCheck {
                 members,
                 server -> ServerRegistrations.of(
                         server,
-                        Lists.orEmpty(new ListNodeServices(Scope.LOCAL, server)
+                        new ListNodeServices(Scope.LOCAL, server)
                                 .run(state)
                                 .value()
-                                .services()),
+                                .servicesOf(server),
                         new ListNodeChecks(Scope.LOCAL, server).run(state).value()));
     }
 

@@ -2,7 +2,6 @@ package dev.praetor.cli.command.migrate;
 
 import dev.praetor.agent.config.ReportedSettings;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.base.Lists;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
@@ -115,7 +114,7 @@ record HttpPreflight(ConsulClient agent, Terminal terminal) {
                     decode(new Target("/v1/catalog/node-services/", server.name()), NodeServiceListCodec.INSTANCE);
             List<HealthCheck> checks =
                     decode(new Target("/v1/health/node/", server.name()), Codecs.list(HealthCheckCodec.INSTANCE));
-            found.add(ServerRegistrations.of(server.name(), Lists.orEmpty(services.services()), checks));
+            found.add(ServerRegistrations.of(server.name(), services.servicesOf(server.name()), checks));
         }
         return found;
     }
