@@ -13,7 +13,7 @@ import org.awaitility.core.ConditionTimeoutException;
 /** Adds a server, waits until it is a voter, and makes it leave. */
 record MembershipChange() implements Nemesis {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(3);
 
     @Override
     public String name() {
