@@ -34,9 +34,9 @@ public final class TcpOptions {
         return bootstrap;
     }
 
-    /** Returns a bootstrap for a listener. */
+    /** Returns a bootstrap for a listener that accepts connections {@linkplain AcceptBatch in batches}. */
     public static ServerBootstrap server(EventLoopGroup group) {
-        return server(group, new ServerBootstrap());
+        return server(group, AcceptBatch.enable(new ServerBootstrap()));
     }
 
     /** Sets the event loops and options of a listener's bootstrap, and returns it. */

@@ -62,6 +62,9 @@ public final class NettyTransport implements Transport {
     /** The requested receive buffer size. The kernel may grant less. */
     private static final int SOCKET_BUFFER = 2 * 1024 * 1024;
 
+    /** Netty would read one packet in each pass of the loop, so busy streams could delay pings and their acks. */
+    private static final int PACKETS_PER_READ = 16;
+
     /** Packets are dropped while more than this many bytes are waiting to be written. */
     private static final int MAX_UNSENT_BYTES = 1024 * 1024;
 
@@ -158,7 +161,9 @@ public final class NettyTransport implements Transport {
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER)
                 .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_PACKET_SIZE))
+                .option(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new FixedRecvByteBufAllocator(MAX_PACKET_SIZE).maxMessagesPerRead(PACKETS_PER_READ))
                 .option(
                         ChannelOption.WRITE_BUFFER_WATER_MARK,
                         new WriteBufferWaterMark(MAX_UNSENT_BYTES / 2, MAX_UNSENT_BYTES))

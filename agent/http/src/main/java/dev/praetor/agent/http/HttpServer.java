@@ -1,6 +1,7 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.base.go.GoAddress;
+import dev.praetor.base.socket.AcceptBatch;
 import dev.praetor.base.socket.SleepingEventLoopGroup;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.tls.ServerTls;
@@ -184,10 +185,12 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private ServerBootstrap bootstrap(@Nullable Supplier<ServerTls> tls) {
-        return new ServerBootstrap()
+        ServerBootstrap bootstrap = new ServerBootstrap()
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new Acceptor(tls));
+        // Handshakes start one at a time, and a connection that waits in the kernel does not count against a limit.
+        return tls == null ? AcceptBatch.enable(bootstrap) : bootstrap;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.praetor.agent.grpc;
 
 import dev.praetor.agent.http.ListeningSockets;
 import dev.praetor.agent.http.UnixSocketFile;
+import dev.praetor.base.socket.AcceptBatch;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.tls.AlertLinger;
 import dev.praetor.base.tls.ServerTls;
@@ -86,7 +87,9 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     private ServerBootstrap bootstrap(@Nullable Supplier<ServerTls> tls) {
-        return new ServerBootstrap().option(ChannelOption.SO_BACKLOG, BACKLOG).childHandler(new Acceptor(tls));
+        return AcceptBatch.enable(new ServerBootstrap())
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .childHandler(new Acceptor(tls));
     }
 
     /** Closes the listeners and all connections. Idempotent. */

@@ -214,7 +214,9 @@ final class DnsListener implements AutoCloseable {
                             ChannelOption.RECVBUF_ALLOCATOR,
                             new FixedRecvByteBufAllocator(MAX_DATAGRAM_LENGTH * DATAGRAM_BATCH_SIZE));
         } else {
-            bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(MAX_DATAGRAM_LENGTH));
+            bootstrap.option(
+                    ChannelOption.RECVBUF_ALLOCATOR,
+                    new FixedRecvByteBufAllocator(MAX_DATAGRAM_LENGTH).maxMessagesPerRead(DATAGRAM_BATCH_SIZE));
         }
         return bootstrap;
     }
