@@ -42,14 +42,23 @@ class HeapRuleTest {
     }
 
     @Test
-    void aBusyClientAgentCollectsOnlyWhenItIsShortOfMemory() {
+    void aBusyClientAgentDoesNotGrowWithTheMachine() {
         HeapRule rule = new HeapRule();
         rule.collected(20 * MEGABYTE);
 
-        assertThat(rule.isDueOnClient(500 * MEGABYTE, 1000 * MEGABYTE, 0.1)).isFalse();
-        assertThat(rule.isDueOnClient(501 * MEGABYTE, 1000 * MEGABYTE, 0.1)).isTrue();
-        rule.collected(501 * MEGABYTE);
-        assertThat(rule.isDueOnClient(510 * MEGABYTE, 1000 * MEGABYTE, 0.1)).isFalse();
+        assertThat(rule.isDueOnClient(158 * MEGABYTE, 16_000 * MEGABYTE, 0.1)).isFalse();
+        assertThat(rule.isDueOnClient(159 * MEGABYTE, 16_000 * MEGABYTE, 0.1)).isTrue();
+    }
+
+    @Test
+    void aBusyClientAgentCollectsSoonerWhenItIsShortOfMemory() {
+        HeapRule rule = new HeapRule();
+        rule.collected(20 * MEGABYTE);
+
+        assertThat(rule.isDueOnClient(100 * MEGABYTE, 200 * MEGABYTE, 0.1)).isFalse();
+        assertThat(rule.isDueOnClient(101 * MEGABYTE, 200 * MEGABYTE, 0.1)).isTrue();
+        rule.collected(101 * MEGABYTE);
+        assertThat(rule.isDueOnClient(110 * MEGABYTE, 200 * MEGABYTE, 0.1)).isFalse();
     }
 
     @Test
