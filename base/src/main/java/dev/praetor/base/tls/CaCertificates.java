@@ -26,7 +26,7 @@ public final class CaCertificates {
      */
     public static List<X509Certificate> load(String file, String directory) throws TlsException {
         if (!file.isEmpty()) {
-            return ofFile(file);
+            return ofFile(PemFiles.path(file), file);
         }
         return directory.isEmpty() ? List.of() : ofDirectory(directory);
     }
@@ -36,14 +36,14 @@ public final class CaCertificates {
      *
      * @throws TlsException with Go's message if the file cannot be read
      */
-    public static List<X509Certificate> readFile(String file) throws TlsException {
-        return certificates(PemFiles.read(file));
+    public static List<X509Certificate> readFile(Path file) throws TlsException {
+        return certificates(PemFiles.read(file, file.toString()));
     }
 
-    private static List<X509Certificate> ofFile(String file) throws TlsException {
+    private static List<X509Certificate> ofFile(Path path, String file) throws TlsException {
         byte[] content;
         try {
-            content = PemFiles.read(file);
+            content = PemFiles.read(path, file);
         } catch (TlsException e) {
             throw new TlsException("Error loading from " + file + ": " + e.getMessage(), e);
         }
@@ -56,7 +56,7 @@ public final class CaCertificates {
     }
 
     private static List<X509Certificate> ofDirectory(String directory) throws TlsException {
-        Path root = Path.of(directory);
+        Path root = PemFiles.path(directory);
         if (!Files.exists(root)) {
             throw new TlsException("lstat " + directory + ": no such file or directory");
         }
@@ -71,7 +71,7 @@ public final class CaCertificates {
         }
         List<X509Certificate> all = new ArrayList<>();
         for (Path each : files) {
-            all.addAll(ofFile(each.toString()));
+            all.addAll(ofFile(each, each.toString()));
         }
         return all;
     }

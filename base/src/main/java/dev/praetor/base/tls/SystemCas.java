@@ -67,38 +67,37 @@ public record SystemCas(List<String> bundles, List<String> directories) {
         Set<ByteBuffer> seen = new LinkedHashSet<>();
         List<X509Certificate> certificates = new ArrayList<>();
         for (String bundle : bundles) {
-            if (add(bundle, seen, certificates)) {
+            try {
+                add(PemFiles.read(bundle), seen, certificates);
                 break;
+            } catch (TlsException unreadable) {
+                // Try the next location.
             }
         }
         for (String directory : directories) {
-            files(directory).forEach(file -> add(file, seen, certificates));
+            for (Path file : files(directory)) {
+                try {
+                    add(Files.readAllBytes(file), seen, certificates);
+                } catch (IOException unreadable) {
+                    // One unreadable file must not hide the others.
+                }
+            }
         }
         return certificates;
     }
 
-    private static List<String> files(String directory) {
+    private static List<Path> files(String directory) {
         if (directory.isEmpty()) {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(Path.of(directory))) {
-            return entries.filter(Files::isRegularFile)
-                    .map(Path::toString)
-                    .sorted()
-                    .toList();
+            return entries.filter(Files::isRegularFile).sorted().toList();
         } catch (IOException | UncheckedIOException | InvalidPathException unreadable) {
             return List.of();
         }
     }
 
-    /** Returns whether the file was readable. */
-    private static boolean add(String file, Set<ByteBuffer> seen, List<X509Certificate> certificates) {
-        byte[] content;
-        try {
-            content = PemFiles.read(file);
-        } catch (TlsException unreadable) {
-            return false;
-        }
+    private static void add(byte[] content, Set<ByteBuffer> seen, List<X509Certificate> certificates) {
         for (PemBlock block : PemBlock.all(content)) {
             if (block.isCertificate() && seen.add(ByteBuffer.wrap(block.bytes()))) {
                 try {
@@ -108,6 +107,5 @@ public record SystemCas(List<String> bundles, List<String> directories) {
                 }
             }
         }
-        return true;
     }
 }

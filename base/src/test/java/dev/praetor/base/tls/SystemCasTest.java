@@ -2,12 +2,15 @@ package dev.praetor.base.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SystemCasTest {
@@ -36,6 +39,17 @@ final class SystemCasTest {
         List<String> bundles = List.of(directory.resolve("none").toString(), one.toString(), two.toString());
 
         assertThat(new SystemCas(bundles, List.of()).load()).containsExactly(first);
+    }
+
+    /** The name is neither ASCII nor UTF-8, so it cannot be decoded in either locale. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void readsAFileWhoseNameIsInvalidInTheLocale() throws Exception {
+        Files.writeString(Path.of(URI.create(directory.toUri() + "F%F5tan%FA.pem")), PemText.of(first));
+
+        assertThat(new SystemCas(List.of("no\0file"), List.of(directory.toString())).load())
+                .containsExactly(first);
+        assertThat(CaCertificates.load("", directory.toString())).containsExactly(first);
     }
 
     @Test

@@ -58,12 +58,12 @@ record TlsSettings(
     /** Returns the configured CA certificates, or null if none are configured. */
     private @Nullable List<X509Certificate> trusted() throws ClientException {
         if (!caFile.isEmpty()) {
-            return readCaFile(caFile, "Error loading CA File: ");
+            return readCaFile(Path.of(caFile), "Error loading CA File: ");
         }
         return caPath.isEmpty() ? null : readCaDirectory(caPath);
     }
 
-    private static List<X509Certificate> readCaFile(String file, String context) throws ClientException {
+    private static List<X509Certificate> readCaFile(Path file, String context) throws ClientException {
         try {
             List<X509Certificate> found = CaCertificates.readFile(file);
             if (found.isEmpty()) {
@@ -88,7 +88,7 @@ record TlsSettings(
         }
         List<X509Certificate> trusted = new ArrayList<>();
         for (Path file : files) {
-            trusted.addAll(readCaFile(file.toString(), "Error loading CA Path: "));
+            trusted.addAll(readCaFile(file, "Error loading CA Path: "));
         }
         return trusted;
     }

@@ -37,7 +37,7 @@ class TlsCommandsTest {
     }
 
     private X509Certificate certificate(String name) throws TlsException {
-        return CaCertificates.readFile(path(name)).getFirst();
+        return CaCertificates.readFile(Path.of(path(name))).getFirst();
     }
 
     /** Creates a CA for the domain {@code <directory>/consul}, which puts its files in the directory. */

@@ -75,7 +75,7 @@ final class VaultTls {
                     return List.of();
                 }
                 if (size > 0) {
-                    found.addAll(CaCertificates.readFile(entry.toString()));
+                    found.addAll(CaCertificates.readFile(entry));
                 }
             }
             return found;
