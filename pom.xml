@@ -606,6 +606,11 @@
           <version>3.6.1</version>
           <configuration>
             <argLine>${test.flags}</argLine>
+            <!-- These tests bypass the binary's entry point, where MessageLocale keeps system errors in English. -->
+            <environmentVariables>
+              <LC_ALL/>
+              <LC_MESSAGES>C</LC_MESSAGES>
+            </environmentVariables>
             <excludedGroups>${test.excluded}</excludedGroups>
             <forkCount>${test.processes}</forkCount>
             <trimStackTrace>false</trimStackTrace>

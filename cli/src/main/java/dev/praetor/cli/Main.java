@@ -1,6 +1,7 @@
 package dev.praetor.cli;
 
 import dev.praetor.base.process.JdkProcesses;
+import dev.praetor.base.process.MessageLocale;
 import dev.praetor.base.socket.JdkNetworking;
 import dev.praetor.cli.terminal.EscapingStream;
 import dev.praetor.cli.terminal.Terminal;
@@ -39,6 +40,7 @@ public final class Main {
 
     /** Applies the settings of the whole JVM. The JDK reads each only once, so this must come first. */
     public static void configureJdk() {
+        MessageLocale.configure();
         SecurityProviders.skipUnused();
         JdkNetworking.configure();
         JdkProcesses.configure();
