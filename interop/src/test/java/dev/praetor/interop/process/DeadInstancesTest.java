@@ -25,7 +25,8 @@ import org.xbill.DNS.Type;
 
 /**
  * Runs 200 services with HTTP checks on one agent. An instance that dies or hangs must disappear from health and DNS
- * responses within one interval plus the check timeout (semantics.md 5.1, 5.2). Also reports the agent's CPU usage.
+ * responses (semantics.md 5.1, 5.2). It reports how long that took, and the agent's CPU usage. A busy machine delays the
+ * probes, so {@code PeriodicCheckTest} checks their schedule with a manual clock.
  */
 @Tag("slow")
 final class DeadInstancesTest {
@@ -33,14 +34,12 @@ final class DeadInstancesTest {
     private static final int SERVICES = 200;
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    /** Slack for a busy machine; not part of the guarantee. */
-    private static final Duration GRACE = Duration.ofSeconds(5);
 
     @TempDir
     private Path directory;
 
     @Test
-    void disappearFromHealthAndDnsWithinIntervalPlusTimeout(TestReporter reporter) throws IOException {
+    void disappearFromHealthAndDns(TestReporter reporter) throws IOException {
         int dnsPort = Ports.free(1).getFirst();
         try (FakeInstance healthy = new FakeInstance();
                 FakeInstance killed = new FakeInstance();
@@ -53,17 +52,13 @@ final class DeadInstancesTest {
             for (int number = 2; number < SERVICES; number++) {
                 register(agent, "healthy-" + number, healthy);
             }
-            await().atMost(INTERVAL.plus(TIMEOUT).plus(GRACE)).until(() -> passing(agent) == SERVICES);
-            assertThat(isFound(agent, resolver, "killed")).isTrue();
-            assertThat(isFound(agent, resolver, "hanging")).isTrue();
+            await().until(() -> passing(agent) == SERVICES && isFound(agent, resolver, "killed") && isFound(agent, resolver, "hanging"));
 
             long started = System.nanoTime();
             Duration cpu = cpu(agent);
             killed.kill();
             hanging.hang();
-            Duration limit = INTERVAL.plus(TIMEOUT).plus(GRACE);
             await().pollInterval(Duration.ofMillis(50))
-                    .atMost(limit)
                     .until(() -> isGone(agent, resolver, "killed") && isGone(agent, resolver, "hanging"));
 
             double seconds = (System.nanoTime() - started) / 1e9;
@@ -71,7 +66,9 @@ final class DeadInstancesTest {
             reporter.publishEntry(
                     "CPU of the agent with %d checks every %s".formatted(SERVICES, INTERVAL),
                     "%.0f ms/s".formatted(cpu(agent).minus(cpu).toMillis() / seconds));
-            assertThat(passing(agent)).isEqualTo(SERVICES - 2);
+            await().until(() -> passing(agent) == SERVICES - 2);
+            assertThat(agent.get("/v1/health/checks/killed").body()).contains("critical", "connection refused");
+            assertThat(agent.get("/v1/health/checks/hanging").body()).contains("critical", "deadline exceeded");
         }
     }
 

@@ -387,9 +387,16 @@ class ConnectionPoolTest {
     @Test
     void throwingCallbackDoesNotBreakTheConnection() throws Exception {
         CompletableFuture<byte[]> other = Calls.future(pool.call(server, "Test.Wait", BODY, LONG));
-        pool.call(server, "Test.Echo", BODY, LONG).whenDone(outcome -> {
+        await().until(() -> calls.waiting.size() == 1);
+        // The response must follow whenDone, or the callback would throw on this thread.
+        CompletableFuture<Boolean> called = new CompletableFuture<>();
+        pool.call(server, "Test.Wait", BODY, LONG).whenDone(outcome -> {
+            called.complete(true);
             throw new IllegalStateException("thrown by the test");
         });
+        await().until(() -> calls.waiting.size() == 2);
+        calls.waiting.getLast().succeed(BODY);
+        await().until(called::isDone);
         assertThat(Calls.get(pool.call(server, "Test.Echo", BODY, LONG))).isEqualTo(BODY);
         calls.waiting.getFirst().succeed(BODY);
 
