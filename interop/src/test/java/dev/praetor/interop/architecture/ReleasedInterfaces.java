@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Reads {@code released/interfaces.txt}, which lists the commands, flags, Java API and Spring properties of release
- * b0d7d29. Add lines to it when a release adds to these interfaces, and never remove a line.
+ * a38d0b2. Add lines to it when a release adds to these interfaces, and never remove a line.
  */
 final class ReleasedInterfaces {
 
@@ -19,7 +19,7 @@ final class ReleasedInterfaces {
 
     /** These types cannot be loaded without Spring, so the starter's {@code ReleasedApiTest} checks them. */
     private static final String NEEDS_SPRING =
-            "\\w+ dev.praetor.spring.(LoadBalancingInterceptor|PraetorAutoConfiguration).*";
+            "\\w+ dev.praetor.spring.(LoadBalancingInterceptor|Praetor(Cloud)?AutoConfiguration).*";
 
     private ReleasedInterfaces() {}
 

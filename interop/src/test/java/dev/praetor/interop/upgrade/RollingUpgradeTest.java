@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * reads the other's data directory, log entries and Raft snapshots, as a follower and as a leader. A failed run keeps
  * its logs and data in the temporary directory.
  */
+@Tag("slow")
 final class RollingUpgradeTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
