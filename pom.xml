@@ -74,6 +74,17 @@
       </properties>
     </profile>
     <profile>
+      <!-- If Maven itself runs on JDK 25, all modules share one warm, in-process compiler. -->
+      <id>maven-on-25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <praetor.toolchain>IfMatch</praetor.toolchain>
+        <praetor.compiler.fork>false</praetor.compiler.fork>
+      </properties>
+    </profile>
+    <profile>
       <id>macos</id>
       <activation>
         <os>
@@ -123,6 +134,8 @@
       <id>lint</id>
       <properties>
         <praetor.format.skip>false</praetor.format.skip>
+        <praetor.toolchain>Never</praetor.toolchain>
+        <praetor.compiler.fork>true</praetor.compiler.fork>
       </properties>
       <build>
         <plugins>
@@ -187,11 +200,9 @@
       </build>
     </profile>
     <profile>
-      <!-- The build that ./praetor starts. Maven runs on JDK 25 there, so all modules share one warm, in-process compiler. -->
+      <!-- The build that ./praetor starts. -->
       <id>launcher</id>
       <properties>
-        <praetor.toolchain>IfMatch</praetor.toolchain>
-        <praetor.compiler.fork>false</praetor.compiler.fork>
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
@@ -777,7 +788,6 @@
             </goals>
             <configuration>
               <version>[25,26)</version>
-              <!-- Select a toolchain even if Maven runs on JDK 25. Otherwise the exec plugin would use the java on the PATH. -->
               <useJdk>${praetor.toolchain}</useJdk>
             </configuration>
           </execution>

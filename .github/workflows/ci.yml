@@ -26,7 +26,7 @@ jobs:
       fail-fast: false
       matrix:
         # A test stage builds the project first. The gate omits `browser` to save time, but here it runs in parallel.
-        stages: [lint, layering modules spring seeds, transcripts, browser, faults, end-to-end]
+        stages: [lint, verify, modules spring seeds, transcripts, browser, faults, end-to-end]
     steps:
       - name: Install git, without which the checkout has no history
         run: apt-get update -qq && apt-get install -y -qq --no-install-recommends git ca-certificates zstd

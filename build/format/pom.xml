@@ -53,6 +53,8 @@
     </plugins>
   </build>
   <properties>
+    <!-- Select a toolchain even if Maven runs on JDK 25. Otherwise the exec plugin would use the java on the PATH. -->
+    <praetor.toolchain>Never</praetor.toolchain>
     <praetor.format.cache>${project.build.directory}/formatted</praetor.format.cache>
     <formatter.flags>-XX:+UseSerialGC --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED -classpath %classpath</formatter.flags>
   </properties>

@@ -51,6 +51,7 @@ import org.slf4j.LoggerFactory;
  * {@code serf}. A test is skipped with a message if its binary is missing.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+@Tag("slow")
 final class RealAgentsTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code CONSUL_BINARY}. A test is skipped with a message if its binary is missing.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+@Tag("slow")
 final class RealPeersTest {
 
     private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3ODlhYmNkZWY=";

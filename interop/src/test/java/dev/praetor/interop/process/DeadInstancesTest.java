@@ -52,7 +52,9 @@ final class DeadInstancesTest {
             for (int number = 2; number < SERVICES; number++) {
                 register(agent, "healthy-" + number, healthy);
             }
-            await().until(() -> passing(agent) == SERVICES && isFound(agent, resolver, "killed") && isFound(agent, resolver, "hanging"));
+            await().until(() -> passing(agent) == SERVICES
+                    && isFound(agent, resolver, "killed")
+                    && isFound(agent, resolver, "hanging"));
 
             long started = System.nanoTime();
             Duration cpu = cpu(agent);

@@ -30,7 +30,8 @@ final class SystemLanguageTest {
     @BeforeAll
     static void createLocale() {
         Prerequisites.requireInstalled(
-                shell("localedef -i de_DE -f UTF-8 ./de_DE.UTF-8 && LANG=de_DE.UTF-8 cat missing").contains(TRANSLATED),
+                shell("localedef -i de_DE -f UTF-8 ./de_DE.UTF-8 && LANG=de_DE.UTF-8 cat missing")
+                        .contains(TRANSLATED),
                 "German (locales and libc-l10n)");
     }
 
