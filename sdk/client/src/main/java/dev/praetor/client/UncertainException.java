@@ -13,8 +13,8 @@ package dev.praetor.client;
  * }
  * }
  *
- * <p>Unconditional puts and deletes throw this only after two attempts, or when the response does not come from an
- * agent.
+ * <p>Any write can throw this, including an unconditional put or delete. The client does not resend it, because the
+ * first copy could still be applied after a newer write. The next call starts with another address.
  */
 public final class UncertainException extends PraetorException {
 

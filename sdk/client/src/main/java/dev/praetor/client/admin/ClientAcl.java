@@ -79,7 +79,7 @@ public record ClientAcl(Cluster cluster) implements Acl {
 
     private void delete(String path) {
         Request delete = Request.delete(path);
-        AgentResponse response = cluster.send(delete, RetryPolicy.ALWAYS);
+        AgentResponse response = cluster.send(delete, RetryPolicy.NEVER);
         if (!response.isNotFound()) {
             response.requireConfirmation(delete);
         }
@@ -150,8 +150,11 @@ public record ClientAcl(Cluster cluster) implements Acl {
 
     @Override
     public AclToken login(String authMethod, String bearerToken) {
-        return toToken(
-                Login.send(cluster.calls(), cluster.inDatacenter(Login.request(authMethod, bearerToken)), bearerToken));
+        return toToken(Login.send(
+                cluster.calls(),
+                cluster.inDatacenter(Login.request(authMethod, bearerToken)),
+                bearerToken,
+                RetryPolicy.NEVER));
     }
 
     private static AclToken toToken(Fields token) {

@@ -65,7 +65,7 @@ public record ClientConfigEntries(Cluster cluster) implements ConfigEntries {
     @Override
     public void put(ConfigEntry entry) {
         Request write = write(entry);
-        cluster.call(write, RetryPolicy.ONCE).requireConfirmation(write);
+        cluster.call(write, RetryPolicy.NEVER).requireConfirmation(write);
     }
 
     @Override
@@ -81,6 +81,6 @@ public record ClientConfigEntries(Cluster cluster) implements ConfigEntries {
     @Override
     public void delete(String kind, String name) {
         Request delete = Request.delete(path(kind, name));
-        cluster.call(delete, RetryPolicy.ONCE).requireConfirmation(delete);
+        cluster.call(delete, RetryPolicy.NEVER).requireConfirmation(delete);
     }
 }

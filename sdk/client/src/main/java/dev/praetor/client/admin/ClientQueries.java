@@ -34,7 +34,7 @@ public record ClientQueries(Cluster cluster) implements PreparedQueries {
                     .text("ID");
         }
         Request update = Request.json("PUT", PATH + "/" + id.get(), body);
-        cluster.call(update, RetryPolicy.ONCE).requireConfirmation(update);
+        cluster.call(update, RetryPolicy.NEVER).requireConfirmation(update);
         return id.get();
     }
 

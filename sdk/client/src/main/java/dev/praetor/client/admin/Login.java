@@ -1,6 +1,7 @@
 package dev.praetor.client.admin;
 
 import dev.praetor.client.RefusedException;
+import dev.praetor.client.UncertainException;
 import dev.praetor.client.UnreachableException;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Calls;
@@ -33,7 +34,9 @@ public final class Login implements Supplier<String> {
             throw new RefusedException(
                     "Cannot get the bearer token for the auth method " + authMethod + ": " + failure);
         }
-        return send(calls, request(authMethod, credential), credential).text("SecretID");
+        // Safe to retry: a token whose response was lost is never used.
+        return send(calls, request(authMethod, credential), credential, RetryPolicy.ALWAYS)
+                .text("SecretID");
     }
 
     static Request request(String authMethod, String credential) {
@@ -41,10 +44,9 @@ public final class Login implements Supplier<String> {
     }
 
     /** Returns the new token. An auth method may quote the credential in its error, so messages are redacted. */
-    static Fields send(Calls calls, Request login, String credential) {
+    static Fields send(Calls calls, Request login, String credential, RetryPolicy retryPolicy) {
         try {
-            // Safe to retry: a token whose response was lost is never used.
-            AgentResponse response = calls.call(login, RetryPolicy.ALWAYS);
+            AgentResponse response = calls.call(login, retryPolicy);
             if (response.status() != 200) {
                 throw new RefusedException("Login failed with status " + response.status() + ": "
                         + response.redact(credential).excerpt()
@@ -52,8 +54,14 @@ public final class Login implements Supplier<String> {
             }
             return response.object();
         } catch (UnreachableException failure) {
-            String message = String.valueOf(failure.getMessage());
-            throw credential.isEmpty() ? failure : new UnreachableException(message.replace(credential, "<hidden>"));
+            throw new UnreachableException(redact(failure, credential));
+        } catch (UncertainException failure) {
+            throw new UncertainException(redact(failure, credential));
         }
+    }
+
+    private static String redact(Exception failure, String credential) {
+        String message = String.valueOf(failure.getMessage());
+        return credential.isEmpty() ? message : message.replace(credential, "<hidden>");
     }
 }

@@ -2,7 +2,7 @@ package dev.praetor.client.http;
 
 import java.util.List;
 
-/** The configured agent addresses, and which of them responded last. Thread-safe. */
+/** The configured agent addresses, and which of them to try first. Thread-safe. */
 public final class Addresses {
 
     private final List<Address> all;
@@ -22,7 +22,7 @@ public final class Addresses {
         return all.stream().anyMatch(Address::isSecure);
     }
 
-    /** Returns the index of the address that responded last, initially 0. */
+    /** Returns the index of the address that responded last, or of the next one if it has failed since. */
     public int latest() {
         return latest;
     }
@@ -40,8 +40,15 @@ public final class Addresses {
     }
 
     /** Records a response, so that later requests try this address first. */
-    public void recordResponse(int index) {
+    public synchronized void recordResponse(int index) {
         latest = Math.floorMod(index, all.size());
+    }
+
+    /** Records a failure, so that later requests start with the next address, unless they have already moved on. */
+    public synchronized void recordFailure(int index) {
+        if (latest == Math.floorMod(index, all.size())) {
+            latest = Math.floorMod(index + 1, all.size());
+        }
     }
 
     @Override

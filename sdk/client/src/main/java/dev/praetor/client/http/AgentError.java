@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 enum AgentError {
     /** The request had no effect. */
     NO_LEADER("No cluster leader($|: )"),
+    /** The request had no effect. */
+    NO_SERVERS("(?i)no known \\w+ servers"),
     NO_PATH_TO_DATACENTER("No path to datacenter$"),
     ACL_NOT_FOUND("((Requested )?token (does not exist|has expired|not found in namespace [\\w-]+): )?ACL not found"),
     /** No server could resolve the token, so the agent applied its ACL down policy. The request had no effect. */
@@ -20,7 +22,6 @@ enum AgentError {
     /** The servers were unreachable, busy or changing leaders. */
     UNAVAILABLE(
             "(?i)rpc error getting client: ",
-            "no known \\w+ servers",
             "remote DC has no server",
             "raft ",
             "leader(ship)? ",

@@ -20,8 +20,9 @@ import java.util.stream.Collectors;
  * Makes one-off calls, trying each agent in turn until one responds or the timeout expires. This rides out an agent
  * restart. Thread-safe.
  *
- * <p>Each round starts with the agent that responded last. The remaining time is split among the agents, so an
- * unresponsive agent cannot use all of it.
+ * <p>A call starts with the agent that responded last, unless that has failed since. The remaining time is split among
+ * the agents, so an unresponsive agent cannot use all of it. But once a write that must not be repeated has been sent,
+ * no other agent can help, so it gets all the remaining time.
  */
 public final class Calls {
 
@@ -109,7 +110,6 @@ public final class Calls {
         private final boolean raw;
         private boolean responded;
         private int attempts;
-        private boolean repeated;
 
         Call(Request request, RetryPolicy retryPolicy, boolean raw) {
             this.raw = raw;
@@ -122,27 +122,52 @@ public final class Calls {
                 return;
             }
             if (attempts > 0 && remainingTime().compareTo(Duration.ZERO) <= 0) {
-                result.completeExceptionally(exhausted(repeated));
+                result.completeExceptionally(unreachable());
                 return;
             }
             int index = firstIndex + attempts;
             int remainingInRound = addresses.size() - attempts % addresses.size();
             attempts++;
-            CompletableFuture<AgentResponse> sent = exchanges.send(
-                    addresses.get(index), request, remainingTime().dividedBy(remainingInRound));
+            SendGate gate = new SendGate();
+            CompletableFuture<AgentResponse> sent =
+                    send(addresses.get(index), remainingTime().dividedBy(remainingInRound), gate);
             Futures.whenDone(result, (response, failure) -> sent.cancel(true));
             Futures.whenDone(sent, (response, failure) -> {
                 if (failure != null) {
-                    failed(index, Failures.unwrap(failure));
-                } else if (raw ? response.isAclOutage() : ServerFailure.isTemporary(request, response)) {
-                    responded = true;
-                    failed(index, new ServerFailure(response));
+                    failed(index, Failures.unwrap(failure), gate.tryClose());
                 } else {
-                    addresses.recordResponse(index);
-                    reachability.recordSuccess();
-                    result.complete(response);
+                    received(index, response);
                 }
             });
+        }
+
+        private CompletableFuture<AgentResponse> send(Address address, Duration share, SendGate gate) {
+            if (retryPolicy == RetryPolicy.ALWAYS) {
+                return exchanges.send(address, request, share, gate);
+            }
+            CompletableFuture<AgentResponse> sent = exchanges.send(address, request, remainingTime(), gate);
+            ClientThread.Timer connecting = thread.after(share, () -> {
+                if (gate.tryClose()) {
+                    sent.completeExceptionally(Failures.timeout(share));
+                }
+            });
+            Futures.whenDone(sent, (response, failure) -> connecting.cancel());
+            return sent;
+        }
+
+        private void received(int index, AgentResponse response) {
+            if (!ServerFailure.isTemporary(request, response)) {
+                addresses.recordResponse(index);
+            } else if (raw && !response.isAclOutage()) {
+                addresses.recordFailure(index);
+            } else {
+                responded = true;
+                ServerFailure failure = new ServerFailure(response);
+                failed(index, failure, failure.hadNoEffect());
+                return;
+            }
+            reachability.recordSuccess();
+            result.complete(response);
         }
 
         private Duration remainingTime() {
@@ -150,34 +175,31 @@ public final class Calls {
             return remaining.isNegative() ? Duration.ZERO : remaining;
         }
 
-        private void failed(int index, Throwable failure) {
+        private void failed(int index, Throwable failure, boolean hadNoEffect) {
             if (failure instanceof EndedException || result.isDone()) {
                 result.completeExceptionally(failure);
                 return;
             }
             reachability.recordFailure();
+            addresses.recordFailure(index);
             Address address = addresses.get(index);
             RefusedException permanent = Failures.permanent(address, failure);
             if (permanent != null && misconfigured.add(address) && misconfigured.size() == addresses.size()) {
-                result.completeExceptionally(repeated ? exhausted(true) : permanent);
+                result.completeExceptionally(permanent);
                 return;
             }
             // The last attempt gets only the remaining time, so its timeout must not hide an earlier cause.
             if (!(failure instanceof HttpTimeoutException) || !failures.containsKey(address)) {
                 failures.put(address, Failures.describe(failure));
             }
-            boolean uncertain = retryPolicy != RetryPolicy.ALWAYS
-                    && permanent == null
-                    && !Failures.neverSent(failure)
-                    && !(failure instanceof ServerFailure serverFailure && serverFailure.hadNoEffect());
-            if (uncertain && (retryPolicy == RetryPolicy.NEVER || repeated)) {
-                result.completeExceptionally(exhausted(true));
+            if (retryPolicy == RetryPolicy.NEVER && !hadNoEffect && permanent == null) {
+                result.completeExceptionally(new UncertainException(
+                        request + " may have been applied: " + failures() + ". Read the key before retrying."));
                 return;
             }
-            repeated |= uncertain;
             boolean endOfRound = attempts % addresses.size() == 0;
             if (remainingTime().compareTo(endOfRound ? RETRY_DELAY : Duration.ZERO) <= 0) {
-                result.completeExceptionally(exhausted(repeated));
+                result.completeExceptionally(unreachable());
             } else if (endOfRound) {
                 thread.after(RETRY_DELAY, this::attempt);
             } else {
@@ -185,11 +207,7 @@ public final class Calls {
             }
         }
 
-        private PraetorException exhausted(boolean uncertain) {
-            if (uncertain) {
-                return new UncertainException(
-                        request + " may have been applied: " + failures() + ". Read the key before retrying.");
-            }
+        private UnreachableException unreachable() {
             return new UnreachableException(
                     responded
                             ? "The cluster is unavailable (" + failures() + "). Retry later."

@@ -1,9 +1,7 @@
 package dev.praetor.client.http;
 
 import dev.praetor.client.EndedException;
-import dev.praetor.client.RefusedException;
 import dev.praetor.client.time.ClientThread;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,31 +43,23 @@ public final class Exchanges implements AutoCloseable {
 
     /** Sends a request. Cancelling the future closes the connection. */
     public CompletableFuture<AgentResponse> send(Address address, Request request, Duration timeout) {
+        return send(address, request, timeout, new SendGate());
+    }
+
+    /** Sends a request. After a failure, the gate tells whether it may have arrived. */
+    CompletableFuture<AgentResponse> send(Address address, Request request, Duration timeout, SendGate gate) {
         CompletableFuture<AgentResponse> result = new CompletableFuture<>();
         failOnClose(result);
-        ClientThread.Timer timer = thread.after(
-                timeout,
-                () -> result.completeExceptionally(
-                        new HttpTimeoutException("no response within " + timeout.toMillis() + " ms")));
+        ClientThread.Timer timer = thread.after(timeout, () -> result.completeExceptionally(Failures.timeout(timeout)));
         Futures.whenDone(result, (response, failure) -> timer.cancel());
         Futures.whenDone(token.secret(), (secret, failure) -> {
             if (failure == null) {
-                begin(address, request, secret, true, result);
+                begin(address, request, secret, true, gate, result);
             } else {
-                thread.execute(() -> result.completeExceptionally(loginFailure(failure)));
+                thread.execute(() -> result.completeExceptionally(Failures.unwrap(failure)));
             }
         });
         return result;
-    }
-
-    /** An unavailable cluster may accept a later login. Any other failure is permanent. */
-    private static Throwable loginFailure(Throwable failure) {
-        Throwable cause = Failures.unwrap(failure);
-        return cause instanceof RefusedException
-                        || cause instanceof EndedException
-                        || !(cause instanceof Exception temporary)
-                ? cause
-                : new NotSentException(temporary);
     }
 
     /** Skips blocking queries, whose duration says nothing about latency. */
@@ -100,6 +90,7 @@ public final class Exchanges implements AutoCloseable {
             Request request,
             String secret,
             boolean mayRenew,
+            SendGate gate,
             CompletableFuture<AgentResponse> result) {
         if (result.isDone()) {
             return;
@@ -107,9 +98,9 @@ public final class Exchanges implements AutoCloseable {
         long started = thread.nanoTime();
         CompletableFuture<AgentResponse> sent;
         try {
-            sent = transport.send(address, request, secret);
+            sent = transport.send(address, request, secret, gate);
         } catch (RuntimeException refused) {
-            result.completeExceptionally(new NotSentException(refused));
+            result.completeExceptionally(refused);
             return;
         }
         measure(request, sent, started);
@@ -120,7 +111,8 @@ public final class Exchanges implements AutoCloseable {
                     if (failure != null) {
                         result.completeExceptionally(Failures.unwrap(failure));
                     } else if (mayRenew && !response.isAclOutage() && token.mayResolve(request, response)) {
-                        renew(address, request, secret, response, result);
+                        gate.reset();
+                        renew(address, request, secret, response, gate, result);
                     } else {
                         // A proxy's error page may echo the request headers.
                         result.complete(response.status() >= 400 ? response.redact(secret) : response);
@@ -137,7 +129,8 @@ public final class Exchanges implements AutoCloseable {
         if (!response.isUnknownToken() || !response.isFromAgent() || !request.isServedWithoutLeader()) {
             return CompletableFuture.completedFuture(response);
         }
-        CompletableFuture<AgentResponse> leader = transport.send(address, Request.get("/v1/status/leader"), "");
+        CompletableFuture<AgentResponse> leader =
+                transport.send(address, Request.get("/v1/status/leader"), "", new SendGate());
         Futures.whenDone(exchange, (result, failure) -> leader.cancel(true));
         return leader.handle((status, failure) ->
                 failure == null && status.text().equals("\"\"") ? response.withoutLeader() : response);
@@ -148,14 +141,15 @@ public final class Exchanges implements AutoCloseable {
             Request request,
             String refused,
             AgentResponse rejection,
+            SendGate gate,
             CompletableFuture<AgentResponse> result) {
         Futures.whenDone(
                 token.renew(refused),
                 (secret, failure) -> thread.execute(() -> {
                     if (failure == null && !secret.equals(refused)) {
-                        begin(address, request, secret, false, result);
+                        begin(address, request, secret, false, gate, result);
                     } else if (failure != null && token.isLogin()) {
-                        result.completeExceptionally(loginFailure(failure));
+                        result.completeExceptionally(Failures.unwrap(failure));
                     } else {
                         result.complete(rejection.redact(refused));
                     }

@@ -2,13 +2,13 @@ package dev.praetor.client.http;
 
 import dev.praetor.client.RefusedException;
 import java.net.ConnectException;
-import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies and describes transport failures. */
@@ -22,13 +22,8 @@ public final class Failures {
         return wrapper && failure.getCause() != null ? unwrap(failure.getCause()) : failure;
     }
 
-    /** Returns whether the request definitely did not reach an agent. */
-    static boolean neverSent(Throwable failure) {
-        return failure instanceof ConnectException
-                || failure instanceof HttpConnectTimeoutException
-                || failure instanceof SSLHandshakeException
-                || failure instanceof UnresolvedAddressException
-                || failure instanceof NotSentException;
+    static HttpTimeoutException timeout(Duration limit) {
+        return new HttpTimeoutException("no response within " + limit.toMillis() + " ms");
     }
 
     /** Returns the exception for a failure that retrying cannot resolve, or null if the failure may be temporary. */

@@ -1,11 +1,14 @@
 package dev.praetor.client.http;
 
-/** The retry policy for a request whose response was lost. */
+/**
+ * Whether to resend a request that may have arrived. A request that certainly had no effect is always resent.
+ *
+ * <p>Being idempotent does not make a write safe to resend. The first copy can wait in a frozen server's socket, and be
+ * applied after the second copy has succeeded and the caller has written a newer value.
+ */
 public enum RetryPolicy {
-    /** The request is read-only or idempotent. */
+    /** For reads, and for the client's own upkeep if a late copy does no lasting harm. Each such write says why. */
     ALWAYS,
-    /** The request is idempotent unless another client writes between the attempts. */
-    ONCE,
-    /** A second attempt would be rejected or have a different effect. */
+    /** For every write that the application makes. The caller learns that the outcome is unknown. */
     NEVER
 }

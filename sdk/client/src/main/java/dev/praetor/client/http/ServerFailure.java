@@ -18,7 +18,9 @@ public final class ServerFailure extends IOException {
     public ServerFailure(AgentResponse response) {
         super(describe(response));
         this.status = response.status();
-        this.rejected = response.isAclOutage() || response.error() == AgentError.NO_LEADER;
+        this.rejected = response.isAclOutage()
+                || response.error() == AgentError.NO_LEADER
+                || response.error() == AgentError.NO_SERVERS;
     }
 
     private static String describe(AgentResponse response) {
@@ -44,7 +46,7 @@ public final class ServerFailure extends IOException {
             return response.status() > 500 || response.status() == 429;
         }
         return switch (response.error()) {
-            case NO_LEADER, UNAVAILABLE -> true;
+            case NO_LEADER, NO_SERVERS, UNAVAILABLE -> true;
             case NO_PATH_TO_DATACENTER, INVALID_FILTER -> false;
             default ->
                 !(response.isFromAgent() && VALIDATING.matcher(request.target()).matches());

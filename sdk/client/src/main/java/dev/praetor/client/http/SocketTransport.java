@@ -32,10 +32,10 @@ final class SocketTransport implements Transport {
     }
 
     @Override
-    public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
+    public CompletableFuture<AgentResponse> send(Address address, Request request, String token, SendGate gate) {
         byte[] head = head(address, request, token);
         Exchange exchange = new Exchange();
-        threads.execute(() -> exchange.run(address, settings, head, request));
+        threads.execute(() -> exchange.run(address, settings, head, request, gate));
         return exchange;
     }
 
@@ -58,9 +58,10 @@ final class SocketTransport implements Transport {
 
         private volatile @Nullable SocketChannel connection;
 
-        void run(Address address, TransportSettings settings, byte[] head, Request request) {
+        void run(Address address, TransportSettings settings, byte[] head, Request request, SendGate gate) {
             try {
                 Streams streams = connect(address, settings);
+                gate.pass();
                 OutputStream out = new BufferedOutputStream(streams.out());
                 out.write(head);
                 out.write(request.body());
@@ -73,27 +74,23 @@ final class SocketTransport implements Transport {
             }
         }
 
-        private Streams connect(Address address, TransportSettings settings) throws NotSentException {
-            try {
-                SocketChannel channel =
-                        address.isSocket() ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open();
-                connection = channel;
-                if (isDone()) {
-                    throw new ClosedChannelException();
-                }
-                if (address.isSocket()) {
-                    channel.connect(UnixDomainSocketAddress.of(address.socket()));
-                    return new Streams(Channels.newInputStream(channel), Channels.newOutputStream(channel));
-                }
-                channel.connect(new InetSocketAddress(address.host(), address.port()));
-                channel.socket().setTcpNoDelay(true);
-                Socket socket = address.isSecure()
-                        ? SocketTls.secure(channel.socket(), address.host(), settings)
-                        : channel.socket();
-                return new Streams(socket.getInputStream(), socket.getOutputStream());
-            } catch (IOException | RuntimeException failure) {
-                throw new NotSentException(failure);
+        private Streams connect(Address address, TransportSettings settings) throws IOException {
+            SocketChannel channel =
+                    address.isSocket() ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open();
+            connection = channel;
+            if (isDone()) {
+                throw new ClosedChannelException();
             }
+            if (address.isSocket()) {
+                channel.connect(UnixDomainSocketAddress.of(address.socket()));
+                return new Streams(Channels.newInputStream(channel), Channels.newOutputStream(channel));
+            }
+            channel.connect(new InetSocketAddress(address.host(), address.port()));
+            channel.socket().setTcpNoDelay(true);
+            Socket socket = address.isSecure()
+                    ? SocketTls.secure(channel.socket(), address.host(), settings)
+                    : channel.socket();
+            return new Streams(socket.getInputStream(), socket.getOutputStream());
         }
 
         @Override

@@ -8,10 +8,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -41,11 +43,9 @@ final class TcpTransport implements Transport {
     }
 
     @Override
-    public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
+    public CompletableFuture<AgentResponse> send(Address address, Request request, String token, SendGate gate) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(address.url() + request.target()))
-                .method(
-                        request.method(),
-                        request.isRead() ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(request.body()));
+                .method(request.method(), new GatedBody(request, gate));
         settings.headers(token).forEach(builder::header);
         Consumer<byte[]> events = request.events();
         if (events != null) {
@@ -53,6 +53,30 @@ final class TcpTransport implements Transport {
         }
         CompletableFuture<HttpResponse<byte[]>> sent = http.sendAsync(builder.build(), head -> body(head, events));
         return new DependentFuture<>(sent, sent.thenApply(TcpTransport::toResponse));
+    }
+
+    /**
+     * The JDK's client does not say when it starts to send. But it needs the body's length for the headers, and asks for
+     * it once it has a connection.
+     */
+    private record GatedBody(Request request, SendGate gate) implements HttpRequest.BodyPublisher {
+
+        @Override
+        public long contentLength() {
+            // With this property, the JDK also resends writes when a connection closes without a response.
+            if (gate.isPassed()
+                    && !request.isRead()
+                    && System.getProperty("jdk.httpclient.enableAllMethodRetry") != null) {
+                throw new IllegalStateException("the connection was closed without a response");
+            }
+            gate.pass();
+            return request.body().length;
+        }
+
+        @Override
+        public void subscribe(Flow.Subscriber<? super ByteBuffer> subscriber) {
+            BodyPublishers.ofByteArray(request.body()).subscribe(subscriber);
+        }
     }
 
     private static BodySubscriber<byte[]> body(HttpResponse.ResponseInfo head, @Nullable Consumer<byte[]> events) {

@@ -22,12 +22,12 @@ public final class Transports implements Transport {
     }
 
     @Override
-    public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
+    public CompletableFuture<AgentResponse> send(Address address, Request request, String token, SendGate gate) {
         // The JDK's own error would quote the token.
         if (token.chars().anyMatch(each -> each < ' ' || each == 0x7f || each > 0xff)) {
             throw new IllegalArgumentException(INVALID_TOKEN);
         }
-        return (address.isSupportedByJdkClient() ? tcp : sockets).send(address, request, token);
+        return (address.isSupportedByJdkClient() ? tcp : sockets).send(address, request, token, gate);
     }
 
     @Override

@@ -72,14 +72,14 @@ public record ClientKeys(Cluster cluster) implements Keys {
     }
 
     private void write(Request request) {
-        if (!tryWrite(request, RetryPolicy.ONCE)) {
+        if (!tryWrite(request)) {
             throw new RefusedException(request + " was rejected: the agent responded with false.");
         }
     }
 
     /** An agent responds with {@code true} or {@code false}; any other body comes from something else. */
-    private boolean tryWrite(Request request, RetryPolicy retryPolicy) {
-        AgentResponse response = cluster.call(request, retryPolicy);
+    private boolean tryWrite(Request request) {
+        AgentResponse response = cluster.call(request, RetryPolicy.NEVER);
         if (response.json() instanceof Boolean written) {
             if (written) {
                 cluster.loops().awaitWrite(List.of(request.key().orElseThrow()));
@@ -123,8 +123,7 @@ public record ClientKeys(Cluster cluster) implements Keys {
     private boolean putIf(Entry entry) {
         Request put =
                 Request.put(KeyPath.of(entry.key()), entry.value()).with("cas", Long.toUnsignedString(entry.index()));
-        return tryWrite(
-                entry.flags() == 0 ? put : put.with("flags", Long.toUnsignedString(entry.flags())), RetryPolicy.NEVER);
+        return tryWrite(entry.flags() == 0 ? put : put.with("flags", Long.toUnsignedString(entry.flags())));
     }
 
     @Override

@@ -100,7 +100,7 @@ public final class ClientTransaction implements Transaction {
             throw new IllegalArgumentException("The transaction has " + operations.size() + " operations; the limit is "
                     + MAX_OPERATIONS + ". Nothing was sent.");
         }
-        AgentResponse response = send(cluster, operations, RetryPolicy.NEVER);
+        AgentResponse response = send(cluster, operations);
         if (response.status() == 200) {
             cluster.loops().awaitWrite(operations.stream().map(Operation::key).toList());
         }
@@ -108,9 +108,9 @@ public final class ClientTransaction implements Transaction {
     }
 
     /** Sends up to 128 operations. Returns a response with status 200, or 409 if the transaction was rolled back. */
-    public static AgentResponse send(Cluster cluster, List<Operation> operations, RetryPolicy retryPolicy) {
+    public static AgentResponse send(Cluster cluster, List<Operation> operations) {
         Request request = Request.put("/v1/txn", operations.toString());
-        AgentResponse response = cluster.send(request, retryPolicy);
+        AgentResponse response = cluster.send(request, RetryPolicy.NEVER);
         Map<?, ?> fields = response.json() instanceof Map<?, ?> map ? map : Map.of();
         if (response.status() == 409 && fields.get("Errors") instanceof List) {
             return response;

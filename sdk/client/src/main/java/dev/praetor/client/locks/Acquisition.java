@@ -1,11 +1,11 @@
 package dev.praetor.client.locks;
 
 import dev.praetor.client.EndedException;
-import dev.praetor.client.HeldLock;
+import dev.praetor.client.UncertainException;
 import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.AgentResponse;
+import dev.praetor.client.http.Calls;
 import dev.praetor.client.http.Request;
-import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.keys.ClientTransaction;
 import dev.praetor.client.keys.Entry;
 import dev.praetor.client.keys.KeyPath;
@@ -47,23 +47,50 @@ final class Acquisition implements AutoCloseable {
     }
 
     /** Returns the lock, or empty on timeout. */
-    Optional<HeldLock> run() {
+    Optional<ClientLock> run() {
         while (true) {
-            Optional<HeldLock> lock = tryOnce();
+            Optional<ClientLock> lock = tryWithFailover();
             if (lock.isPresent() || !awaitOpportunity()) {
                 return lock;
             }
         }
     }
 
-    private Optional<HeldLock> tryOnce() {
+    /**
+     * An acquisition with an unknown outcome is not resent, because a late copy would erase the holder's value or take
+     * the lock again after its release. Ending its session makes the servers reject it, and a new session starts over.
+     */
+    private Optional<ClientLock> tryWithFailover() {
+        for (int failures = 0; ; failures++) {
+            try {
+                return tryOnce();
+            } catch (UncertainException unknown) {
+                discardSession();
+                if (failures == cluster.agents().addresses().size()) {
+                    throw unknown;
+                }
+            }
+        }
+    }
+
+    private void discardSession() {
+        Session discarded = session;
+        session = null;
+        if (discarded != null) {
+            Calls.await(discarded.releaseAndDestroy(key));
+        }
+    }
+
+    private Optional<ClientLock> tryOnce() {
         Session activeSession = session == null || !session.isAlive() ? Session.create(cluster) : session;
         session = activeSession;
-        // Safe to retry: a second attempt acquires the same lock with a higher fencing token.
-        AgentResponse response =
-                ClientTransaction.send(cluster, List.of(Operation.lock(key, activeSession.id())), RetryPolicy.ALWAYS);
+        AgentResponse response = ClientTransaction.send(cluster, List.of(Operation.lock(key, activeSession.id())));
         if (response.status() == 409) {
             return Optional.empty();
+        }
+        if (!activeSession.isAlive()) {
+            throw new UncertainException(
+                    "The session for the lock " + key + " expired while acquiring it. Retry later.");
         }
         // Until the session is handed over, close() ends it if this fails.
         long fence = fence(response);

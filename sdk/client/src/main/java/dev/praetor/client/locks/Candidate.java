@@ -22,7 +22,7 @@ final class Candidate implements AutoCloseable {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Supplier<HeldLock> election;
+    private final Supplier<ClientLock> election;
     private final Consumer<HeldLock> task;
     private final BooleanSupplier clientClosed;
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -30,7 +30,7 @@ final class Candidate implements AutoCloseable {
     private boolean leading;
     private boolean closed;
 
-    private Candidate(Supplier<HeldLock> election, Consumer<HeldLock> task, BooleanSupplier clientClosed) {
+    private Candidate(Supplier<ClientLock> election, Consumer<HeldLock> task, BooleanSupplier clientClosed) {
         this.election = election;
         this.task = task;
         this.clientClosed = clientClosed;
@@ -39,7 +39,7 @@ final class Candidate implements AutoCloseable {
     /**
      * @param election blocks until this client is elected
      */
-    static Candidate campaign(Cluster cluster, Supplier<HeldLock> election, Consumer<HeldLock> task) {
+    static Candidate campaign(Cluster cluster, Supplier<ClientLock> election, Consumer<HeldLock> task) {
         Candidate candidate = new Candidate(election, task, cluster.workers()::isShutdown);
         cluster.workers().execute(candidate::run);
         return candidate;
@@ -51,7 +51,7 @@ final class Candidate implements AutoCloseable {
         }
         boolean unavailable = false;
         while (!isClosed()) {
-            try (HeldLock lock = election.get()) {
+            try (ClientLock lock = election.get()) {
                 unavailable = false;
                 lead(lock);
             } catch (UnreachableException | UncertainException outage) {
@@ -72,11 +72,12 @@ final class Candidate implements AutoCloseable {
         ended.complete(true);
     }
 
-    private void lead(HeldLock lock) {
+    private void lead(ClientLock lock) {
         synchronized (this) {
             leading = true;
         }
-        lock.onLost(this::interruptLeader);
+        lock.beforeClientReleases(this::stop);
+        lock.whenLost(this::interruptLeader);
         try {
             task.accept(lock);
         } finally {
@@ -111,16 +112,16 @@ final class Candidate implements AutoCloseable {
     /** Interrupts the election or the task, and waits up to two seconds for it to return. */
     @Override
     public void close() {
-        synchronized (this) {
-            closed = true;
-            if (thread != null) {
-                thread.interrupt();
-            }
-            if (Thread.currentThread().equals(thread)) {
-                return;
-            }
-        }
-        ended.completeOnTimeout(false, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        stop().completeOnTimeout(false, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
+    }
+
+    /** Returns a future that completes when the task has returned, or immediately if the task itself is the caller. */
+    private synchronized CompletableFuture<Boolean> stop() {
+        closed = true;
+        if (thread != null) {
+            thread.interrupt();
+        }
+        return Thread.currentThread().equals(thread) ? CompletableFuture.completedFuture(true) : ended.copy();
     }
 }

@@ -2,11 +2,6 @@ package dev.praetor.client.locks;
 
 import dev.praetor.client.HeldLock;
 import dev.praetor.client.context.Cluster;
-import dev.praetor.client.http.AgentResponse;
-import dev.praetor.client.http.Futures;
-import dev.praetor.client.http.Request;
-import dev.praetor.client.http.RetryPolicy;
-import dev.praetor.client.keys.KeyPath;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +20,8 @@ final class ClientLock implements HeldLock {
     private final long acquiredAt;
     private final AtomicBoolean reported = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final Supplier<CompletableFuture<?>> releaser = this::release;
+    private volatile Supplier<CompletableFuture<?>> stopHolder = ClientLock::alreadyStopped;
+    private final Supplier<CompletableFuture<?>> releaser = this::stopAndRelease;
 
     ClientLock(Cluster cluster, String key, long fence, Session session) {
         this.cluster = cluster;
@@ -56,12 +52,17 @@ final class ClientLock implements HeldLock {
 
     @Override
     public HeldLock onLost(Runnable task) {
+        whenLost(() -> cluster.listeners().execute(task));
+        return this;
+    }
+
+    /** Like {@link #onLost}, but does not queue behind the application's listeners. The task must not block. */
+    void whenLost(Runnable task) {
         session.onExpiry(() -> {
             if (!closed.get()) {
-                cluster.listeners().execute(task);
+                task.run();
             }
         });
-        return this;
     }
 
     @Override
@@ -74,26 +75,32 @@ final class ClientLock implements HeldLock {
         return session.id();
     }
 
-    /** Releases the lock before destroying the session, which would otherwise trigger the lock delay. */
-    private CompletableFuture<?> release() {
+    /** Makes a closing client stop the holder first. If the holder does not stop in time, the lock expires instead. */
+    void beforeClientReleases(Supplier<CompletableFuture<?>> stop) {
+        stopHolder = stop;
+    }
+
+    private static CompletableFuture<?> alreadyStopped() {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    private CompletableFuture<?> stopAndRelease() {
+        return release(stopHolder);
+    }
+
+    private CompletableFuture<?> release(Supplier<CompletableFuture<?>> stop) {
         if (closed.getAndSet(true)) {
             return CompletableFuture.completedFuture(true);
         }
         reportEnd(!session.isAlive());
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
-        Request release = cluster.inDatacenter(Request.put(KeyPath.of(key), "").with("release", session.id()));
-        CompletableFuture<AgentResponse> released = cluster.calls().begin(release, RetryPolicy.ALWAYS);
-        Futures.whenDone(
-                released,
-                (response, failure) -> Futures.whenDone(session.destroy(), (ended, lost) -> done.complete(true)));
-        return done;
+        return stop.get().thenCompose(stopped -> session.releaseAndDestroy(key));
     }
 
     /** If no agent responds, the cluster releases the lock when the session expires. */
     @Override
     public void close() {
         cluster.resources().remove(releaser);
-        release()
+        release(ClientLock::alreadyStopped)
                 .completeOnTimeout(null, RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }

@@ -19,6 +19,10 @@ public record ClientLocks(Cluster cluster) implements Locks {
 
     @Override
     public Optional<HeldLock> tryAcquire(String key, Duration timeout) {
+        return acquireWithin(key, timeout).map(HeldLock.class::cast);
+    }
+
+    private Optional<ClientLock> acquireWithin(String key, Duration timeout) {
         try (Acquisition acquisition = new Acquisition(cluster, key, timeout)) {
             return acquisition.run();
         }
@@ -26,6 +30,6 @@ public record ClientLocks(Cluster cluster) implements Locks {
 
     @Override
     public AutoCloseable lead(String key, Consumer<HeldLock> task) {
-        return Candidate.campaign(cluster, () -> acquire(key), task);
+        return Candidate.campaign(cluster, () -> acquireWithin(key, FOREVER).orElseThrow(), task);
     }
 }

@@ -18,17 +18,23 @@ import dev.praetor.client.watch.WatchLoop;
 import dev.praetor.client.watch.WatchLoopListener;
 import dev.praetor.client.watch.WatchQuery;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Predicate;
 
 /**
  * Keeps a service registered with one agent. A blocking query returns as soon as the agent loses the service, which
  * triggers a new registration. Confined to the client thread.
  *
  * <p>If the cluster owns the registration, all servers act as that agent, so each request may use any address.
+ *
+ * <p>Its requests state what is true now, so they are sent until an agent confirms them or they become outdated. If a
+ * frozen server delivers one late, the next heartbeat corrects the status, and the blocking query restores the service.
  */
 final class AgentRegistration implements WatchLoopListener {
 
@@ -54,6 +60,8 @@ final class AgentRegistration implements WatchLoopListener {
     /** The agent syncs a service with the token that registered it, so a new token needs a new registration. */
     private final Runnable tokenChanged = this::registerWithNewToken;
 
+    private final Set<Heartbeat> pendingHeartbeats = new HashSet<>();
+
     private Agents agent;
     private WatchLoop loop;
     private CompletableFuture<AgentResponse> attempt = new CompletableFuture<>();
@@ -62,6 +70,8 @@ final class AgentRegistration implements WatchLoopListener {
     private boolean registering;
     private boolean watching;
     private boolean stopped;
+
+    private record Heartbeat(int check, boolean passing, CompletableFuture<AgentResponse> call) {}
 
     /**
      * @param previouslyRegistered whether the service was previously registered with another agent
@@ -133,7 +143,7 @@ final class AgentRegistration implements WatchLoopListener {
         Request put = Request.put(
                 "/v1/agent/service/register" + (watching ? "" : "?replace-existing-checks=true"),
                 definition.json(results, previouslyRegistered));
-        attempt = new Calls(agent).begin(put, RetryPolicy.ONCE);
+        attempt = new Calls(agent).begin(put, RetryPolicy.NEVER);
         Futures.whenDone(attempt, (response, failure) -> {
             registering = false;
             if (failure instanceof RefusedException permanent) {
@@ -260,7 +270,7 @@ final class AgentRegistration implements WatchLoopListener {
                 CompletableFuture.supplyAsync(
                         () -> Definition.runCheck(definition.checks().get(index)), workers),
                 (problem, error) -> thread.execute(() -> {
-                    if (problem != null) {
+                    if (problem != null && !stopped) {
                         report(index, problem.isEmpty(), problem.orElse(""));
                     }
                 }));
@@ -279,11 +289,21 @@ final class AgentRegistration implements WatchLoopListener {
         Calls calls = new Calls(hurry ? agent.withTimeout(round) : agent);
         Request put =
                 output.isEmpty() ? Request.put(path, "") : Request.put(path, "").with("note", output);
-        Futures.whenDone(calls.begin(put, RetryPolicy.ALWAYS), (response, failure) -> {
+        cancelHeartbeats(older -> older.check() == index && older.passing() != passing);
+        pendingHeartbeats.removeIf(older -> older.call().isDone());
+        CompletableFuture<AgentResponse> call = calls.begin(put, RetryPolicy.ALWAYS);
+        pendingHeartbeats.add(new Heartbeat(index, passing, call));
+        Futures.whenDone(call, (response, failure) -> {
             if (response != null && response.status() == 404) {
                 register();
             }
         });
+    }
+
+    private void cancelHeartbeats(Predicate<Heartbeat> outdated) {
+        pendingHeartbeats.stream()
+                .filter(outdated)
+                .forEach(heartbeat -> heartbeat.call().cancel(true));
     }
 
     @Override
@@ -306,6 +326,8 @@ final class AgentRegistration implements WatchLoopListener {
     /** Stops maintaining the registration, but leaves it in place. */
     void stop() {
         stopped = true;
+        attempt.cancel(true);
+        cancelHeartbeats(heartbeat -> true);
         agent.exchanges().token().removeListener(tokenChanged);
         loop.stop();
     }

@@ -1,5 +1,6 @@
 package dev.praetor.client.services;
 
+import dev.praetor.client.UncertainException;
 import dev.praetor.client.UnreachableException;
 import dev.praetor.client.http.Addresses;
 import dev.praetor.client.http.Agents;
@@ -27,7 +28,11 @@ final class AgentSearch {
                     return true;
                 }
             } catch (UnreachableException failure) {
+                addresses.recordFailure(first + i);
                 unreachable = failure;
+            } catch (UncertainException failure) {
+                addresses.recordFailure(first + i);
+                throw failure;
             }
         }
         if (unreachable != null) {

@@ -52,7 +52,7 @@ public record ClientNodes(Cluster cluster) implements Nodes {
             boolean owner = self.text("NodeName").equals(node)
                     && (cluster.datacenter().isEmpty() || cluster.datacenter().equals(self.text("Datacenter")));
             if (owner) {
-                agent.call(request, RetryPolicy.ALWAYS).requireConfirmation(request);
+                agent.call(request, RetryPolicy.NEVER).requireConfirmation(request);
             }
             return owner;
         });

@@ -130,7 +130,7 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
         if (open != null) {
             open.close();
         }
-        return sendToOwner(Request.put("/v1/agent/service/deregister/" + Request.segment(id), "")) || open != null;
+        return sendToOwner(id, Request.put("/v1/agent/service/deregister/" + Request.segment(id), "")) || open != null;
     }
 
     @Override
@@ -149,7 +149,7 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
 
     private void maintain(String id, Request request) {
         requireLocal();
-        if (!sendToOwner(request)) {
+        if (!sendToOwner(id, request)) {
             throw new RefusedException(
                     "None of the agents " + cluster.agents().addresses() + " has an instance with the ID " + id
                             + ". Pass the service ID, not the name, and use the agent that it is registered with.");
@@ -165,9 +165,13 @@ public record ClientServices(Cluster cluster, Map<String, Registration> registra
         }
     }
 
-    private boolean sendToOwner(Request request) {
+    private boolean sendToOwner(String id, Request request) {
         return AgentSearch.tryEach(cluster.agents(), agent -> {
-            AgentResponse response = agent.call(request, RetryPolicy.ALWAYS);
+            if (cluster.agents().addresses().size() > 1) {
+                // A silent agent can be skipped after a read, but not after the write.
+                agent.call(Request.get("/v1/agent/service/" + Request.segment(id)), RetryPolicy.ALWAYS);
+            }
+            AgentResponse response = agent.call(request, RetryPolicy.NEVER);
             if (response.isNotFound()) {
                 return false;
             }

@@ -398,6 +398,9 @@ public final class WatchLoop {
         if (busy) {
             warn(new UnreachableException(lastFailure));
         }
+        if (failure instanceof HttpTimeoutException) {
+            addresses.recordFailure(address);
+        }
         address++;
         timer = thread.after(backoff.afterFailure(busy), this::poll);
     }

@@ -32,7 +32,9 @@ class AgentErrorTest {
     }
 
     @Test
-    void onlyAMissingLeaderProvesThatAWriteHadNoEffect() {
+    void onlyAMissingLeaderOrServerProvesThatAWriteHadNoEffect() {
+        assertThat(new ServerFailure(response(500, "No known Consul servers")).hadNoEffect())
+                .isTrue();
         assertThat(new ServerFailure(response(500, "No cluster leader")).hadNoEffect())
                 .isTrue();
         assertThat(new ServerFailure(

@@ -30,6 +30,7 @@ final class SocketTransportTest {
     private Path directory;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final SendGate gate = new SendGate();
     private final SocketTransport transport = new SocketTransport(TransportSettings.DEFAULT, threads);
     private ServerSocketChannel server;
     private Address address;
@@ -55,7 +56,8 @@ final class SocketTransportTest {
     }
 
     private CompletableFuture<AgentResponse> respondWith(String raw) throws IOException {
-        CompletableFuture<AgentResponse> response = transport.send(address, Request.put("/v1/kv/a", "body"), "secret");
+        CompletableFuture<AgentResponse> response =
+                transport.send(address, Request.put("/v1/kv/a", "body"), "secret", gate);
         try (SocketChannel connection = server.accept()) {
             String request = read(connection);
             while (!request.endsWith("body")) {
@@ -105,7 +107,7 @@ final class SocketTransportTest {
 
     @Test
     void cancellingClosesTheConnection() throws IOException {
-        CompletableFuture<AgentResponse> response = transport.send(address, Request.get("/v1/kv/a"), "");
+        CompletableFuture<AgentResponse> response = transport.send(address, Request.get("/v1/kv/a"), "", gate);
         try (SocketChannel connection = server.accept()) {
             assertThat(read(connection)).startsWith("GET /v1/kv/a");
             response.cancel(true);
@@ -116,7 +118,8 @@ final class SocketTransportTest {
     @Test
     void missingSocketIsAFailureBeforeSending() throws IOException {
         CompletableFuture<AgentResponse> response =
-                transport.send(Address.parse("unix://" + directory.resolve("none")), Request.get("/"), "");
-        assertThat(response).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(NotSentException.class);
+                transport.send(Address.parse("unix://" + directory.resolve("none")), Request.get("/"), "", gate);
+        assertThat(response).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(IOException.class);
+        assertThat(gate.isPassed()).isFalse();
     }
 }

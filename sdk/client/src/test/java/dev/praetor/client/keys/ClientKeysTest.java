@@ -159,21 +159,20 @@ final class ClientKeysTest {
     }
 
     @Test
-    void putIsRetriedOnceIfResponseIsLost() throws InterruptedException {
+    void putIsRetriedOnlyIfItHadNoEffect() throws InterruptedException {
         AtomicBoolean done = new AtomicBoolean();
         Supplier<Boolean> put = () -> {
             keys.put("a", "b");
             return done.getAndSet(true);
         };
         CompletableFuture<?> call = fixture.callAsync(put);
-        fixture.server.next().disconnect();
+        fixture.server.next().respond(500, "", "No cluster leader");
         awaitRetry().respond(200, 9, "true");
         call.join();
         assertThat(done).isTrue();
 
         CompletableFuture<?> lost = fixture.callAsync(put);
         fixture.server.next().disconnect();
-        awaitRetry().disconnect();
         assertThat(failure(lost))
                 .isInstanceOf(UncertainException.class)
                 .hasMessageContaining("PUT /v1/kv/a may have been applied");
@@ -211,7 +210,6 @@ final class ClientKeysTest {
                         + ": connection refused). Start an agent, or set CONSUL_HTTP_ADDR.");
     }
 
-    /** The retry cannot connect, but the first attempt may have been applied. */
     @Test
     void putIsUncertainIfAgentStopsBeforeResponding() throws InterruptedException {
         CompletableFuture<?> call = fixture.callAsync(() -> {

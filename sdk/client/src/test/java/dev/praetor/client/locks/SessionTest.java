@@ -5,24 +5,31 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.client.HeldLock;
 import dev.praetor.client.http.ClientFixture;
+import dev.praetor.client.http.ScriptedServer;
 import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when a lock counts as lost, using a manual clock. */
 final class SessionTest {
 
-    private final ClientFixture fixture = new ClientFixture();
+    private final ScriptedServer second = new ScriptedServer();
+    private ClientFixture fixture = new ClientFixture();
 
     @AfterEach
     void close() {
+        second.close();
         fixture.close();
     }
 
@@ -60,8 +67,10 @@ final class SessionTest {
         // The response takes 4 seconds, which do not extend the session.
         fixture.thread.advance(Duration.ofSeconds(4));
         renewal.respond(200, "", "[]");
-        ReceivedRequest unanswered = nextRenewal();
-        fixture.thread.advance(Duration.ofSeconds(5));
+        // The renewal after this one is due at 10 seconds, before the next retry.
+        await().until(() -> fixture.thread.isDueWithin(Duration.ofSeconds(1)));
+        ReceivedRequest unanswered = fixture.server.next();
+        fixture.thread.advance(Duration.ofSeconds(10));
         unanswered.awaitClosed();
         assertThat(lock.isHeld()).isTrue();
         fixture.thread.advance(Duration.ofSeconds(1));
@@ -69,13 +78,85 @@ final class SessionTest {
         assertThat(lost.await(60, TimeUnit.SECONDS)).isTrue();
     }
 
-    /** Waits until the previous renewal has completed and returns the next one. */
-    private ReceivedRequest nextRenewal() throws InterruptedException {
-        // A timer that is due sooner is the previous renewal's timeout.
-        await().until(() -> fixture.thread.isDueWithin(Duration.ofSeconds(5))
-                && !fixture.thread.isDueWithin(Duration.ofSeconds(4)));
+    @ParameterizedTest
+    @ValueSource(ints = {403, 404, 500})
+    void renewalsContinueUntilTheDeadline(int status) throws InterruptedException {
+        HeldLock lock = acquireLock();
+        Duration retry = Duration.ofMillis(500);
         fixture.thread.advance(Duration.ofSeconds(5));
-        return fixture.server.next();
+        for (int failures = 0; failures < 18; failures++) {
+            fixture.server.next().respond(status, "", "error");
+            await().pollInterval(Duration.ofMillis(2)).until(() -> fixture.thread.isDueWithin(retry));
+            fixture.thread.advance(retry);
+        }
+        assertThat(fixture.server.next().target()).isEqualTo("/v1/session/renew/s1");
+        assertThat(lock.isHeld()).isTrue();
+    }
+
+    @Test
+    void renewalMovesOnFromASilentAgent() throws InterruptedException {
+        fixture.close();
+        fixture = new ClientFixture(second);
+        HeldLock lock = acquireLock();
+        fixture.thread.advance(Duration.ofSeconds(7));
+        second.next().respond(200, "", "[]");
+        await().until(() -> !fixture.thread.isDueWithin(Duration.ofSeconds(2)));
+        fixture.thread.advance(Duration.ofSeconds(14));
+        assertThat(lock.isHeld()).isTrue();
+    }
+
+    @Test
+    void uncertainAcquisitionEndsItsSessionAndStartsOver() throws InterruptedException {
+        CompletableFuture<HeldLock> acquired =
+                fixture.callAsync(() -> fixture.client.locks().acquire("job"));
+        fixture.server.next().respond(200, "", "{\"ID\":\"s0\"}");
+        fixture.server.next().disconnect();
+        confirmRelease("s0");
+        grant();
+        assertThat(acquired.join().session()).isEqualTo("s1");
+    }
+
+    private void confirmRelease(String session) throws InterruptedException {
+        for (String target : List.of("/v1/kv/job?release=", "/v1/session/destroy/")) {
+            ReceivedRequest request = fixture.server.next();
+            assertThat(request.target()).isEqualTo(target + session);
+            request.respond(200, "", "true");
+        }
+    }
+
+    /** Starts a leader that runs until it is interrupted, and returns its lock. */
+    private HeldLock lead(Consumer<HeldLock> interrupted) throws InterruptedException {
+        CompletableFuture<HeldLock> elected = new CompletableFuture<>();
+        fixture.client.locks().lead("job", lock -> {
+            elected.complete(lock);
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException expected) {
+                interrupted.accept(lock);
+            }
+        });
+        grant();
+        return elected.join();
+    }
+
+    @Test
+    void closingTheClientStopsTheLeaderBeforeReleasingItsLock() throws InterruptedException {
+        CompletableFuture<Boolean> releasedFirst = new CompletableFuture<>();
+        lead(lock -> releasedFirst.complete(fixture.server.hasRequest()));
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(fixture.client::close);
+        assertThat(releasedFirst.join()).isFalse();
+        fixture.server.close();
+        closed.join();
+    }
+
+    @Test
+    void blockedListenerDoesNotKeepTheLeaderRunning() throws InterruptedException {
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        acquireLock().onLost(interrupted::join);
+        fixture.thread.advance(Duration.ofSeconds(1));
+        lead(lock -> interrupted.complete(true));
+        fixture.thread.advance(Duration.ofSeconds(15));
+        assertThat(interrupted).succeedsWithin(Duration.ofSeconds(60));
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -123,6 +124,39 @@ final class ClientRegistrationTest {
         healthy[0] = false;
         fixture.thread.advance(Duration.ofSeconds(5));
         assertThat(fixture.server.next().target()).isEqualTo("/v1/agent/check/fail/service%3Aw1%3A0");
+    }
+
+    @Test
+    void outdatedHeartbeatsAreAbandoned() throws InterruptedException {
+        AtomicBoolean healthy = new AtomicBoolean(true);
+        CompletableFuture<Registration> registered =
+                register(Service.named("worker").check(Check.heartbeat(healthy::get)));
+        fixture.server.next().respond(200, "", "");
+        fixture.server.next();
+        registered.join().sendHeartbeat();
+        ReceivedRequest pass = fixture.server.next();
+        healthy.set(false);
+        registered.join().sendHeartbeat();
+        ReceivedRequest fail = fixture.server.next();
+        assertThat(fail.target()).startsWith("/v1/agent/check/fail/");
+        pass.awaitClosed();
+
+        var unused = CompletableFuture.runAsync(registered.join()::close);
+        fail.awaitClosed();
+    }
+
+    @Test
+    void closingAbandonsAPendingRegistration() throws InterruptedException {
+        CompletableFuture<Registration> registered = register(Service.named("worker"));
+        fixture.server.next().respond(200, "", "");
+        fixture.server.next();
+        registered.join().sendHeartbeat();
+        fixture.server.next().respond(404, "", "Unknown check ID");
+        ReceivedRequest pending = fixture.server.next();
+        assertThat(pending.target()).isEqualTo("/v1/agent/service/register");
+
+        var unused = CompletableFuture.runAsync(registered.join()::close);
+        pending.awaitClosed();
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.praetor.client.http.Exchanges;
 import dev.praetor.client.http.MetricsReporter;
 import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Request;
+import dev.praetor.client.http.SendGate;
 import dev.praetor.client.http.Token;
 import dev.praetor.client.http.Transport;
 import dev.praetor.client.time.ManualClientThread;
@@ -40,7 +41,7 @@ final class OutageTest {
     /** Records each request and responds immediately with the latest value. */
     private final Transport agent = new Transport() {
         @Override
-        public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
+        public CompletableFuture<AgentResponse> send(Address address, Request request, String token, SendGate gate) {
             requestTimes.add(thread.nanoTime());
             if (unreachable) {
                 return CompletableFuture.failedFuture(new ConnectException());

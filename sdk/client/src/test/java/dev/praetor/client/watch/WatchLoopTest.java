@@ -15,6 +15,7 @@ import dev.praetor.client.http.Reachability;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.ScriptedServer;
 import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
+import dev.praetor.client.http.SendGate;
 import dev.praetor.client.http.Token;
 import dev.praetor.client.http.Transport;
 import dev.praetor.client.http.TransportSettings;
@@ -47,9 +48,9 @@ final class WatchLoopTest {
     private final Transport tcp = new Transports(TransportSettings.DEFAULT, Runnable::run);
     private final Transport counted = new Transport() {
         @Override
-        public CompletableFuture<AgentResponse> send(Address address, Request request, String token) {
+        public CompletableFuture<AgentResponse> send(Address address, Request request, String token, SendGate gate) {
             sent.incrementAndGet();
-            return tcp.send(address, request, token);
+            return tcp.send(address, request, token, gate);
         }
 
         @Override
