@@ -228,6 +228,30 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
+    /**
+     * Sends signals, waits for the program and its descendants to exit, and kills those that remain after the grace
+     * period. That includes descendants that outlive the program, as the commands of a terminated shell can.
+     *
+     * @return whether all exited by themselves
+     */
+    public boolean stop(List<String> signals, Duration grace) {
+        long deadline = System.nanoTime() + grace.toNanos();
+        ProcessFamily family = new ProcessFamily(process.toHandle(), grouped);
+        signals.forEach(this::signal);
+        try {
+            for (long polls = 1; System.nanoTime() - deadline < 0; polls++) {
+                if (!family.isRunning()) {
+                    return true;
+                }
+                Thread.sleep(POLL.exact(polls));
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        family.kill();
+        return false;
+    }
+
     /** Kills the program and its descendants. Its output can still be awaited. */
     public void kill() {
         if (!process.isAlive()) {

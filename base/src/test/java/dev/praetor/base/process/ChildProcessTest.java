@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ChildProcessTest {
@@ -49,6 +51,31 @@ class ChildProcessTest {
             assertThat(process.await()).isEqualTo(3);
         }
         assertThat(text()).isEqualTo("given\nyes\nwrong\n");
+    }
+
+    /** The worker is a child, a child in another session, or already an orphan. */
+    @ParameterizedTest
+    @ValueSource(strings = {"sh -c \"$1\" &", "setsid sh -c \"$1\" &", "(sh -c \"$1\" &);"})
+    @EnabledOnOs(OS.LINUX)
+    void stopKillsDescendantsThatOutliveTheProgram(String start, @TempDir Path directory) throws Exception {
+        Path id = directory.resolve("id");
+        try (ChildProcess process =
+                shell(start + " sleep 120", "", "trap '' TERM; echo $$ > " + id + "; exec sleep 120")) {
+            await().ignoreExceptions().until(() -> isAlive(id));
+            assertThat(process.stop(List.of("TERM"), Duration.ofMillis(200))).isFalse();
+            await().until(() -> !isAlive(id));
+        }
+    }
+
+    @Test
+    void stopLetsDescendantsFinishWithinTheGracePeriod(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("state");
+        String worker = "trap 'sleep 0.2; echo done > $0; exit' TERM; : > $0; while :; do sleep 0.05; done";
+        try (ChildProcess process = shell("sh -c \"$1\" \"$2\" & wait", "", worker, file.toString())) {
+            await().until(() -> Files.exists(file));
+            assertThat(process.stop(List.of("TERM"), Duration.ofSeconds(60))).isTrue();
+            assertThat(file).hasContent("done");
+        }
     }
 
     @Test

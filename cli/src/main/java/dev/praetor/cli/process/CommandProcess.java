@@ -6,6 +6,7 @@ import dev.praetor.base.process.ProcessStreams;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -82,6 +83,11 @@ public final class CommandProcess {
      */
     public void signal(String name) {
         process.signal(name);
+    }
+
+    /** See {@link ChildProcess#stop}. */
+    public boolean stop(List<String> signals, Duration grace) {
+        return process.stop(signals, grace);
     }
 
     /** Kills the process and its descendants. */

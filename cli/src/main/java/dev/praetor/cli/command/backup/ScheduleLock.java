@@ -14,7 +14,7 @@ import dev.praetor.model.wire.JsonReader;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +26,14 @@ final class ScheduleLock {
     /** The flags with which Consul's clients mark a lock. */
     private static final String FLAGS = "3304740253564472344";
 
-    private final AgentConnection agent;
     private final String key;
+    private final RenewedSession.Context sessions;
+    private CompletableFuture<Void> loss = CompletableFuture.completedFuture(null);
     private @Nullable RenewedSession session;
     private byte[] value = new byte[0];
 
-    ScheduleLock(AgentConnection agent, String key) {
-        this.agent = agent;
+    ScheduleLock(RenewedSession.Context sessions, String key) {
+        this.sessions = sessions;
         this.key = key;
     }
 
@@ -47,10 +48,11 @@ final class ScheduleLock {
             return false;
         }
         value = Base64.getDecoder().decode(Fields.text(entry, "Value"));
-        session = RenewedSession.create(agent.client(), UnaryOperator.identity(), "Consul Snapshot Agent", "");
+        session = RenewedSession.create(sessions, "Consul Snapshot Agent", Map.of());
+        loss = session.whenUnconfirmed();
         boolean acquired = false;
         try {
-            acquired = write("acquire");
+            acquired = write("acquire") && !loss.isDone();
             return acquired;
         } finally {
             if (!acquired) {
@@ -59,8 +61,15 @@ final class ScheduleLock {
         }
     }
 
+    /** Runs a task before another agent can get the lock, even if a request hangs. The task must not block. */
+    void onLoss(Runnable task) {
+        var _ = loss.thenRun(task);
+    }
+
     boolean isHeld() throws ClientException {
-        return session != null && Fields.text(read(), "Session").equals(session.id());
+        return session != null
+                && !loss.isDone()
+                && Fields.text(read(), "Session").equals(session.id());
     }
 
     /** Returns the status that the previous holder stored, or nothing if the value is not a status. */
@@ -93,7 +102,7 @@ final class ScheduleLock {
     }
 
     private Map<String, @Nullable Object> read() throws ClientException {
-        AgentResponse response = agent.client().get(new Target("/v1/kv/" + key));
+        AgentResponse response = sessions.agent().get().get(new Target("/v1/kv/" + key));
         return response.status() == 404
                 ? Map.of()
                 : response.objects().stream().findFirst().orElse(Map.of());
@@ -104,7 +113,7 @@ final class ScheduleLock {
             return false;
         }
         Target target = new Target("/v1/kv/" + key).with("flags", FLAGS).with(operation, session.id());
-        return Boolean.TRUE.equals(agent.client().put(target, value).json());
+        return Boolean.TRUE.equals(sessions.agent().get().put(target, value).json());
     }
 
     private void closeSession() {

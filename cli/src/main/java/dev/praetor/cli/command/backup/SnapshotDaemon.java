@@ -6,6 +6,7 @@ import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.command.RenewedSession;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportCodec;
 import dev.praetor.model.backup.BackupStatus;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,9 +33,6 @@ final class SnapshotDaemon implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.snapshot");
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-
-    /** After this long without confirming the lock, its session may have expired. */
-    private static final Duration MAX_UNCONFIRMED = Duration.ofSeconds(15);
 
     /** How long an agent that gave up the lock leaves it to the others. */
     private static final Duration STANDBY_TIME = POLL_INTERVAL.multipliedBy(5);
@@ -54,7 +53,6 @@ final class SnapshotDaemon implements Runnable {
     private @Nullable BackupSchedule schedule;
 
     private List<BackupStatus> published = List.of();
-    private long confirmedNanos;
     private long standbyUntilNanos = clock.nanoTime();
 
     SnapshotDaemon(
@@ -63,7 +61,8 @@ final class SnapshotDaemon implements Runnable {
         this.settings = settings;
         this.plan = plan;
         this.source = source;
-        lock = new ScheduleLock(agent, settings.lockKey());
+        lock = new ScheduleLock(
+                new RenewedSession.Context(agent::client, UnaryOperator.identity(), clock, timers), settings.lockKey());
         service = new SnapshotAgentService(agent, settings);
     }
 
@@ -103,7 +102,7 @@ final class SnapshotDaemon implements Runnable {
             if (clock.nanoTime() - standbyUntilNanos >= 0 && lock.tryAcquire()) {
                 lead();
             }
-        } else if (!stillHoldsLock()) {
+        } else if (!lock.isHeld()) {
             LOG.warn("Lost leadership");
             resign();
         } else {
@@ -123,24 +122,10 @@ final class SnapshotDaemon implements Runnable {
 
     private void lead() {
         LOG.info("Obtained leadership");
-        confirmedNanos = clock.nanoTime();
         published = List.of();
         schedule = new BackupSchedule(plan, source, lock.storedStatuses(), clock, timers, wakeUps::release);
         schedule.start();
-    }
-
-    /** Tolerates short outages, such as a server election. */
-    private boolean stillHoldsLock() throws ClientException {
-        try {
-            boolean held = lock.isHeld();
-            confirmedNanos = clock.nanoTime();
-            return held;
-        } catch (ClientException failure) {
-            if (clock.nanoTime() - confirmedNanos > MAX_UNCONFIRMED.toNanos()) {
-                return false;
-            }
-            throw failure;
-        }
+        lock.onLoss(schedule::stop);
     }
 
     private void publish(List<BackupStatus> statuses) throws ClientException {

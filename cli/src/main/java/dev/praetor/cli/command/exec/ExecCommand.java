@@ -1,5 +1,9 @@
 package dev.praetor.cli.command.exec;
 
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.OwnedTimers;
+import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.base.time.Timers;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
@@ -88,7 +92,8 @@ public final class ExecCommand implements Command {
     private int runJob(ConsulClient agent, JobSpec job, Terminal terminal) throws ClientException {
         CompletableFuture<String> interruption = Interruption.of(terminal);
         UnaryOperator<Target> applyScope = target -> scope.applyScope(target, terminal);
-        try (RenewedSession session = session(agent, applyScope)) {
+        try (OwnedTimers timers = new SleepingTimers("session-timers");
+                RenewedSession session = session(agent, applyScope, timers)) {
             progress(terminal, "Created remote execution session: " + session.id());
             JobKeys keys = new JobKeys(agent, applyScope, prefix.get(), session.id());
             try {
@@ -106,12 +111,23 @@ public final class ExecCommand implements Command {
         }
     }
 
-    private RenewedSession session(ConsulClient agent, UnaryOperator<Target> applyScope) throws ClientException {
+    private RenewedSession session(ConsulClient agent, UnaryOperator<Target> applyScope, Timers timers)
+            throws ClientException {
         try {
-            if (scope.hasDatacenter()) {
-                return RenewedSession.createAt(agent, applyScope, serverNode(agent), "Remote Exec", "delete");
-            }
-            return RenewedSession.create(agent, applyScope, "Remote Exec", "delete");
+            // The agent's node is not registered in another datacenter.
+            Map<String, ?> fields = scope.hasDatacenter()
+                    ? Map.of(
+                            "Behavior",
+                            "delete",
+                            "Checks",
+                            List.of(),
+                            "NodeChecks",
+                            List.of(),
+                            "Node",
+                            serverNode(agent))
+                    : Map.of("Behavior", "delete");
+            return RenewedSession.create(
+                    new RenewedSession.Context(() -> agent, applyScope, Clock.SYSTEM, timers), "Remote Exec", fields);
         } catch (ClientException e) {
             throw new ClientException("Failed to create session: " + e.getMessage());
         }

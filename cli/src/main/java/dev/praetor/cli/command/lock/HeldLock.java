@@ -1,21 +1,31 @@
 package dev.praetor.cli.command.lock;
 
-import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.command.RenewedSession;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One use of a lock: acquire, monitor, release and destroy, in that order. All methods block. {@link #awaitLoss} may
- * run concurrently with the others.
+ * One use of a lock: acquire, monitor, release and destroy, in that order.
+ *
+ * <p>Errors do not end a lock. It is lost when the servers say so, or when its {@link RenewedSession} is no longer
+ * confirmed. Counted from the last successful renewal, the job gets SIGTERM after 15 seconds and SIGKILL after 20, and
+ * the lock delay keeps the next holder out for at least 22.
  */
 abstract class HeldLock {
 
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    /** Includes two seconds for the signals to take effect. */
+    private static final Duration LOCK_DELAY = RenewedSession.TTL.plus(GRACE).plusSeconds(2);
 
     final LockStore store;
     final LockSettings settings;
-    private @Nullable RenewedSession session;
+    private volatile @Nullable RenewedSession session;
 
     HeldLock(LockStore store, LockSettings settings) {
         this.store = store;
@@ -28,10 +38,26 @@ abstract class HeldLock {
      * @return false on timeout
      * @throws LockException if the lock cannot be acquired by waiting
      */
-    abstract boolean acquire() throws LockException, InterruptedException;
+    final boolean acquire() throws LockException, InterruptedException {
+        Map<String, Object> fields = new HashMap<>(sessionFields());
+        fields.put("LockDelay", LOCK_DELAY.toSeconds() + "s");
+        RenewedSession created = store.createSession(settings.sessionName(), fields);
+        session = created;
+        boolean acquired = lock(created.id());
+        if (acquired && !created.isConfirmed()) {
+            throw new LockException("session " + created.id() + " was not renewed in time; check the agent and retry");
+        }
+        return acquired;
+    }
+
+    /** Returns the session's settings that differ between the kinds of lock. */
+    abstract Map<String, ?> sessionFields();
+
+    /** Waits until the session holds the lock. Returns false on timeout. */
+    abstract boolean lock(String sessionId) throws LockException, InterruptedException;
 
     /** Reads the lock's keys. */
-    abstract LockStore.QueryResult query(LockStore.QueryOptions options) throws ClientException;
+    abstract LockStore.QueryResult query(LockStore.QueryOptions options) throws LockException;
 
     abstract boolean isHeldBy(String sessionId, LockStore.QueryResult result) throws LockException;
 
@@ -44,46 +70,97 @@ abstract class HeldLock {
      */
     abstract boolean destroy() throws LockException;
 
-    /** Creates the session that will hold the lock, and returns its ID. */
-    final String createSession(String behavior) throws LockException {
-        RenewedSession created = store.createSession(settings.sessionName(), behavior);
-        session = created;
-        return created.id();
+    private RenewedSession session() {
+        return Objects.requireNonNull(session);
     }
 
-    /** Blocks until the lock is lost or its state can no longer be determined. Tolerates brief agent failures. */
-    final void awaitLoss() throws InterruptedException {
-        RenewedSession current = session;
-        String index = "";
-        long retriesLeft = settings.monitorRetries();
-        while (current != null) {
+    /**
+     * Sends a contender's blocking query. Returns null if it failed and should be repeated.
+     *
+     * @param delayed whether a lock delay may be running; its end wakes no query, so the wait is short
+     */
+    final LockStore.@Nullable QueryResult awaitChange(String index, Duration maxWait, boolean delayed)
+            throws LockException, InterruptedException {
+        RenewedSession current = session();
+        Duration wait = delayed && maxWait.compareTo(RETRY_DELAY) > 0 ? RETRY_DELAY : maxWait;
+        try {
+            return query(new LockStore.QueryOptions(index, LockSettings.waitParameter(wait), false));
+        } catch (LockException failure) {
+            pauseOrThrow(current, failure);
+            return null;
+        }
+    }
+
+    private static void pauseOrThrow(RenewedSession current, LockException failure)
+            throws LockException, InterruptedException {
+        if (!failure.isTemporary() || !current.isConfirmed()) {
+            throw failure;
+        }
+        Thread.sleep(RETRY_DELAY);
+    }
+
+    /** Starts to monitor the lock, and returns a future that completes when it is lost or released. */
+    final CompletableFuture<Void> monitor() {
+        String id = session().id();
+        CompletableFuture<Void> loss = session().whenUnconfirmed();
+        Thread monitor = Thread.ofVirtual().name("lock-monitor").start(() -> {
             try {
-                LockStore.QueryResult result = query(new LockStore.QueryOptions(index, "", true));
-                if (!isHeldBy(current.id(), result)) {
-                    return;
+                LockStore.QueryResult result = queryUntilSuccess("");
+                while (isHeldBy(id, result)) {
+                    result = queryUntilSuccess(result.index());
                 }
-                index = result.index();
-                retriesLeft = settings.monitorRetries();
-            } catch (LockException unreadable) {
-                return;
-            } catch (ClientException failure) {
-                // Only a connection failure or a 5xx response may be transient.
-                if (retriesLeft == 0 || (failure.status() != 0 && failure.status() < 500)) {
-                    return;
-                }
-                retriesLeft--;
-                index = "";
+            } catch (LockException | InterruptedException over) {
+                // The key is no longer a lock, or the session has ended.
+            } finally {
+                loss.complete(null);
+            }
+        });
+        return loss.thenRun(monitor::interrupt);
+    }
+
+    private LockStore.QueryResult queryUntilSuccess(String firstIndex) throws InterruptedException {
+        for (String index = firstIndex; ; index = "") {
+            try {
+                return query(new LockStore.QueryOptions(index, "", true));
+            } catch (LockException failure) {
                 Thread.sleep(RETRY_DELAY);
             }
         }
     }
 
+    /** Returns whether a whole TTL has passed without a successful renewal. */
+    final boolean isOverdue() {
+        return !session().remaining().isPositive();
+    }
+
+    /** Returns how long the job may take to stop. That is less than usual if this process noticed the loss late. */
+    final Duration grace() {
+        return Duration.ofMillis(Math.clamp(GRACE.plus(session().remaining()).toMillis(), 0, GRACE.toMillis()));
+    }
+
+    /**
+     * Releases the lock, and waits for an agent that is restarting. Only this session's claim is removed, and the session
+     * is never used again, so a late copy of a request changes nothing.
+     */
     final void release() throws LockException {
-        RenewedSession current = session;
+        RenewedSession current = session();
+        // Renewals can succeed while writes fail, so the session alone does not limit the attempts.
+        long retries = RenewedSession.TTL.dividedBy(RETRY_DELAY);
         try {
-            if (current != null) {
-                unlock(current.id());
+            while (true) {
+                try {
+                    unlock(current.id());
+                    return;
+                } catch (LockException failure) {
+                    if (retries-- == 0) {
+                        throw failure;
+                    }
+                    pauseOrThrow(current, failure);
+                }
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new LockException("interrupted");
         } finally {
             abandon();
         }

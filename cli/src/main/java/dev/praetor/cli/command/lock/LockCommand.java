@@ -1,8 +1,13 @@
 package dev.praetor.cli.command.lock;
 
+import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.OwnedTimers;
+import dev.praetor.base.time.SleepingTimers;
+import dev.praetor.base.time.Timers;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.command.AgentName;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.RenewedSession;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
@@ -26,10 +31,7 @@ public final class LockCommand implements Command {
             1,
             "Number of processes that may hold the lock at once. Above the default of 1, the lock is a semaphore.");
     private final Setting<Long> monitorRetry = commandFlags.integer(
-            "monitor-retry",
-            3,
-            "Server errors to tolerate, one second apart, before the lock counts as lost. A higher"
-                    + " number survives longer outages but notices a lost lock later.");
+            "monitor-retry", 3, "Has no effect. Errors are tolerated until 15 seconds after the last session renewal.");
     private final Setting<String> name =
             commandFlags.string("name", "", "Session name. Derived from the command by default.");
     private final Setting<Boolean> passInput =
@@ -49,6 +51,12 @@ public final class LockCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
+        try (OwnedTimers timers = new SleepingTimers("session-timers")) {
+            return run(arguments, terminal, Clock.SYSTEM, timers);
+        }
+    }
+
+    int run(List<String> arguments, Terminal terminal, Clock clock, Timers timers) {
         List<String> rest = requests.parse(arguments, terminal);
         String error = usageError(rest);
         if (!error.isEmpty()) {
@@ -57,7 +65,8 @@ public final class LockCommand implements Command {
         ConsulClient agent = requests.connect(terminal);
         AgentName.of(agent, terminal);
         return runLocked(
-                new LockStore(agent, target -> requests.applyScope(target, terminal)),
+                new LockStore(new RenewedSession.Context(
+                        () -> agent, target -> requests.applyScope(target, terminal), clock, timers)),
                 rest,
                 new LockProgress(terminal, verbose.get()));
     }
@@ -103,7 +112,7 @@ public final class LockCommand implements Command {
                 ? "Consul lock for '" + String.join(" ", child) + "' at '" + prefix + "'"
                 : name.get();
         Duration acquireTimeout = timeout.get().isZero() ? deprecatedTry.get() : timeout.get();
-        LockSettings settings = new LockSettings(session, acquireTimeout, monitorRetry.get());
+        LockSettings settings = new LockSettings(session, acquireTimeout);
         if (limit.get() == 1) {
             String key = GoPath.join(prefix, ".lock");
             progress.print("Setting up lock at path: " + key);
@@ -182,7 +191,8 @@ public final class LockCommand implements Command {
               If the lock is lost or praetor is interrupted, the child receives SIGTERM.
               After five seconds, it is killed along with its descendants. SIGHUP and
               SIGUSR1 are forwarded to the child, and CONSUL_LOCK_HELD=true is set in its
-              environment.
+              environment. The lock also counts as lost if its session cannot be renewed
+              for 15 seconds.
 
                   $ praetor lock backups/nightly ./backup --all\
             """);

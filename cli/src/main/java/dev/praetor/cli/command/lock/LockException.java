@@ -7,8 +7,21 @@ final class LockException extends Exception {
 
     private static final long serialVersionUID = 1;
 
+    private final boolean temporary;
+
     LockException(String message) {
         super(message, null, false, false);
+        temporary = false;
+    }
+
+    LockException(String prefix, ClientException failure) {
+        super(prefix + failure.getMessage(), null, false, false);
+        temporary = failure.status() == 0 || failure.status() == 429 || failure.status() >= 500;
+    }
+
+    /** Returns whether the agent or the servers were unavailable. */
+    boolean isTemporary() {
+        return temporary;
     }
 
     interface Request<T> {
@@ -20,7 +33,7 @@ final class LockException extends Exception {
         try {
             return request.send();
         } catch (ClientException e) {
-            throw new LockException("failed to " + action + ": " + e.getMessage());
+            throw new LockException("failed to " + action + ": ", e);
         }
     }
 }

@@ -3,13 +3,12 @@ package dev.praetor.cli.command.lock;
 import java.time.Duration;
 
 /**
- * Settings for acquiring and monitoring a lock.
+ * Settings for acquiring a lock.
  *
  * @param sessionName the name of the lock's session
  * @param timeout how long to try to acquire the lock; zero for no limit
- * @param monitorRetries how many consecutive monitoring errors to tolerate before the lock is considered lost
  */
-record LockSettings(String sessionName, Duration timeout, long monitorRetries) {
+record LockSettings(String sessionName, Duration timeout) {
 
     private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 

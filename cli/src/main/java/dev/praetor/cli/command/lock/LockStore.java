@@ -6,6 +6,7 @@ import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.RenewedSession;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +15,12 @@ final class LockStore {
 
     private final ConsulClient agent;
     private final UnaryOperator<Target> scope;
+    private final RenewedSession.Context sessions;
 
-    /**
-     * Creates a store.
-     *
-     * @param scope adds the datacenter and tenant to a request
-     */
-    LockStore(ConsulClient agent, UnaryOperator<Target> scope) {
-        this.agent = agent;
-        this.scope = scope;
+    LockStore(RenewedSession.Context sessions) {
+        this.agent = sessions.agent().get();
+        this.scope = sessions.scope();
+        this.sessions = sessions;
     }
 
     /** Entries and the index at which they were read. */
@@ -96,7 +94,7 @@ final class LockStore {
     }
 
     /** Creates the session that will hold the lock. */
-    RenewedSession createSession(String name, String behavior) throws LockException {
-        return LockException.attempt("create session", () -> RenewedSession.create(agent, scope, name, behavior));
+    RenewedSession createSession(String name, Map<String, ?> fields) throws LockException {
+        return LockException.attempt("create session", () -> RenewedSession.create(sessions, name, fields));
     }
 }

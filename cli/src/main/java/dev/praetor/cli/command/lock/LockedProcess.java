@@ -1,16 +1,16 @@
 package dev.praetor.cli.command.lock;
 
+import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoExec;
+import dev.praetor.cli.command.RenewedSession;
 import dev.praetor.cli.process.CommandProcess;
 import dev.praetor.cli.process.SignalForwarder;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Runs a child process while a lock is held. If the lock is lost or the command is interrupted, the child is
@@ -20,7 +20,6 @@ import java.util.concurrent.TimeoutException;
 final class LockedProcess {
 
     private static final int FAILED = 2;
-    private static final int GRACE_SECONDS = 5;
 
     private final HeldLock lock;
     private final CompletableFuture<String> interruption;
@@ -45,7 +44,7 @@ final class LockedProcess {
 
     /** Runs the child and waits for it. Returns 2 if it failed on its own or could not be started, and 0 otherwise. */
     int run(List<String> arguments, boolean shell, CommandProcess.Input input) {
-        CompletableFuture<Void> loss = awaitLoss();
+        CompletableFuture<Void> loss = lock.monitor();
         progress.print("Starting handler");
         CommandProcess child;
         try {
@@ -62,23 +61,8 @@ final class LockedProcess {
             progress.print("Child terminated, releasing lock");
             return exit.join() == 0 ? 0 : FAILED;
         }
-        String signal = interruption.getNow("");
-        progress.print(signal.isEmpty() ? "Lock lost, killing child" : "Shutdown triggered, killing child");
-        terminate(child, signal, exit);
+        terminate(child, interruption.getNow(""), exit);
         return 0;
-    }
-
-    private CompletableFuture<Void> awaitLoss() {
-        CompletableFuture<Void> loss = new CompletableFuture<>();
-        Thread.ofVirtual().name("lock-monitor").start(() -> {
-            try {
-                lock.awaitLoss();
-                loss.complete(null);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
-        return loss;
     }
 
     private static CompletableFuture<Integer> awaitExit(CommandProcess child) {
@@ -93,34 +77,30 @@ final class LockedProcess {
         return exit;
     }
 
-    /** Forwards the original signal before SIGTERM, because the child may handle SIGINT differently. */
+    /** Stops the job on another thread, because printing blocks if the job has filled the pipe that both write to. */
     private void terminate(CommandProcess child, String signal, CompletableFuture<Integer> exit) {
-        if (!signal.isEmpty() && !signal.equals("TERM")) {
-            child.signal(signal);
-        }
+        // The original signal comes first, because the child may handle SIGINT differently.
+        List<String> stopSignals =
+                signal.isEmpty() || signal.equals("TERM") ? List.of("TERM") : List.of(signal, "TERM");
+        Duration grace = lock.grace();
+        boolean overdue = lock.isOverdue();
+        CompletableFuture<Boolean> stopped = CompletableFuture.supplyAsync(
+                () -> child.stop(stopSignals, grace), Thread.ofPlatform().name("child-stop")::start);
+        progress.print(signal.isEmpty() ? "Lock lost, killing child" : "Shutdown triggered, killing child");
         progress.print("Terminating child pid " + child.id());
-        child.signal("TERM");
-        boolean exited = exitsInTime(exit);
+        if (overdue) {
+            terminal.error()
+                    .println("Lock lost: the session could not be renewed for " + GoDuration.format(RenewedSession.TTL)
+                            + ". Check the agent and its connection to the servers.");
+        }
+        boolean exited = stopped.join();
         if (!exited) {
-            progress.print("Child did not exit after grace period of " + GRACE_SECONDS + "s");
+            progress.print("Child did not exit after grace period of " + GoDuration.format(grace));
             progress.print("Killing child pid " + child.id());
-            child.kill();
         }
         report(exit.join());
         if (exited) {
             progress.print("Child terminated");
-        }
-    }
-
-    private static boolean exitsInTime(CompletableFuture<Integer> exit) {
-        try {
-            exit.get(GRACE_SECONDS, TimeUnit.SECONDS);
-            return true;
-        } catch (TimeoutException | ExecutionException timeout) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 

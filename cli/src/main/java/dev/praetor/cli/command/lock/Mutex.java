@@ -1,7 +1,7 @@
 package dev.praetor.cli.command.lock;
 
-import dev.praetor.cli.client.ClientException;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * A lock with a single holder: a key acquired by a session. The key's flags are the magic value that all Consul clients
@@ -11,9 +11,6 @@ final class Mutex extends HeldLock {
 
     static final String FLAGS = "3304740253564472344";
 
-    /** How long to wait before retrying while a lock delay is in effect. */
-    private static final Duration LOCK_DELAY_RETRY = Duration.ofSeconds(5);
-
     private final String key;
 
     Mutex(LockStore store, String key, LockSettings settings) {
@@ -22,17 +19,25 @@ final class Mutex extends HeldLock {
     }
 
     @Override
-    boolean acquire() throws LockException, InterruptedException {
-        String id = createSession("");
+    Map<String, ?> sessionFields() {
+        return Map.of();
+    }
+
+    @Override
+    boolean lock(String id) throws LockException, InterruptedException {
         long started = System.nanoTime();
         String index = "";
+        boolean delayed = false;
         while (true) {
             Duration wait = settings.remaining(started);
             if (wait.isNegative()) {
                 return false;
             }
-            LockStore.QueryResult result =
-                    read(new LockStore.QueryOptions(index, LockSettings.waitParameter(wait), false));
+            LockStore.QueryResult result = awaitChange(index, wait, delayed);
+            if (result == null) {
+                index = "";
+                continue;
+            }
             LockEntry entry = result.first();
             if (entry != null && !entry.flags().equals(FLAGS)) {
                 throw new LockException("Existing key does not match lock use");
@@ -42,29 +47,21 @@ final class Mutex extends HeldLock {
             }
             if (entry != null && !entry.session().isEmpty()) {
                 index = result.index();
+                delayed = false;
                 continue;
             }
             if (LockException.attempt("acquire lock", () -> store.acquire(key, id, FLAGS))) {
                 return true;
             }
-            LockStore.QueryResult after = read(LockStore.QueryOptions.NONE);
-            LockEntry holder = after.first();
-            if (holder != null && !holder.session().isEmpty()) {
-                index = after.index();
-                continue;
-            }
-            index = "";
-            Thread.sleep(settings.timeout().isZero() || wait.compareTo(LOCK_DELAY_RETRY) > 0 ? LOCK_DELAY_RETRY : wait);
+            // Another contender was faster, or a lock delay is running.
+            index = result.index();
+            delayed = true;
         }
     }
 
-    private LockStore.QueryResult read(LockStore.QueryOptions options) throws LockException {
-        return LockException.attempt("read lock", () -> store.get(key, options));
-    }
-
     @Override
-    LockStore.QueryResult query(LockStore.QueryOptions options) throws ClientException {
-        return store.get(key, options);
+    LockStore.QueryResult query(LockStore.QueryOptions options) throws LockException {
+        return LockException.attempt("read lock", () -> store.get(key, options));
     }
 
     @Override
@@ -80,7 +77,7 @@ final class Mutex extends HeldLock {
 
     @Override
     boolean destroy() throws LockException {
-        LockEntry entry = read(LockStore.QueryOptions.NONE).first();
+        LockEntry entry = query(LockStore.QueryOptions.NONE).first();
         if (entry == null) {
             return true;
         }

@@ -3,15 +3,24 @@ package dev.praetor.cli.command.lock;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.format.GoPath;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A lock with several holders. Each contender acquires a key named after its session, and a coordinating key lists the
  * holders. The keys' flags are the magic value that all Consul clients use.
+ *
+ * <p>A <em>dead</em> holder is still listed, but its session has ended. Its job may still be stopping, and no lock delay
+ * protects the list. One does protect the holder's own key, so its slot is free once that key can be acquired. A timer
+ * in the contender would not work: contenders with a short timeout would never free the slot.
  */
 final class Semaphore extends HeldLock {
 
     static final String FLAGS = "16210313421097356768";
+
+    private static final Pattern SESSION_ID = Pattern.compile("[\\p{XDigit}-]{36}");
 
     private final String prefix;
     private final String key;
@@ -24,23 +33,40 @@ final class Semaphore extends HeldLock {
         this.limit = limit;
     }
 
+    /** Other clients take a dead holder's slot immediately, so a failed node must not end the session before the job. */
     @Override
-    boolean acquire() throws LockException, InterruptedException {
-        String id = createSession("delete");
+    Map<String, ?> sessionFields() {
+        return Map.of("Behavior", "delete", "Checks", List.of(), "NodeChecks", List.of());
+    }
+
+    @Override
+    boolean lock(String id) throws LockException, InterruptedException {
         contend(id);
         long started = System.nanoTime();
         String index = "";
+        boolean delayed = false;
         while (!Thread.interrupted()) {
             Duration wait = settings.remaining(started);
             if (wait.isNegative()) {
                 return false;
             }
-            LockStore.QueryResult result =
-                    list(new LockStore.QueryOptions(index, LockSettings.waitParameter(wait), false));
-            SemaphoreContents contents = contents(result).withoutDeadHolders(result.entries());
+            LockStore.QueryResult result = awaitChange(index, wait, delayed);
+            if (result == null) {
+                index = "";
+                continue;
+            }
+            SemaphoreContents contents = contents(result);
             if (contents.limit() != limit) {
                 throw new LockException(
                         "semaphore limit conflict (lock: " + contents.limit() + ", local: " + limit + ")");
+            }
+            delayed = false;
+            for (String dead : contents.deadHolders(result.entries())) {
+                if (isLockDelayOver(dead, id)) {
+                    contents = contents.without(dead);
+                } else {
+                    delayed = true;
+                }
             }
             if (contents.isFull()) {
                 index = result.index();
@@ -62,8 +88,19 @@ final class Semaphore extends HeldLock {
         }
     }
 
-    private LockStore.QueryResult list(LockStore.QueryOptions options) throws LockException {
-        return LockException.attempt("read prefix", () -> store.list(prefix, options));
+    private boolean isLockDelayOver(String deadHolder, String id) throws LockException {
+        if (!SESSION_ID.matcher(deadHolder).matches()) {
+            // Anything else could name an unrelated key.
+            return true;
+        }
+        String holderKey = GoPath.join(prefix, deadHolder);
+        return LockException.attempt("check lock delay", () -> {
+            boolean acquired = store.acquire(holderKey, id, FLAGS);
+            if (acquired) {
+                store.delete(holderKey);
+            }
+            return acquired;
+        });
     }
 
     private @Nullable LockEntry find(LockStore.QueryResult result) {
@@ -91,13 +128,15 @@ final class Semaphore extends HeldLock {
     }
 
     @Override
-    LockStore.QueryResult query(LockStore.QueryOptions options) throws ClientException {
-        return store.list(prefix, options);
+    LockStore.QueryResult query(LockStore.QueryOptions options) throws LockException {
+        return LockException.attempt("read prefix", () -> store.list(prefix, options));
     }
 
     @Override
     boolean isHeldBy(String id, LockStore.QueryResult result) throws LockException {
-        return contents(result).withoutDeadHolders(result.entries()).holders().contains(id);
+        SemaphoreContents contents = contents(result);
+        return contents.holders().contains(id)
+                && !contents.deadHolders(result.entries()).contains(id);
     }
 
     @Override
@@ -108,7 +147,7 @@ final class Semaphore extends HeldLock {
             }
             store.delete(GoPath.join(prefix, id));
         } catch (ClientException e) {
-            throw new LockException(String.valueOf(e.getMessage()));
+            throw new LockException("", e);
         }
     }
 
@@ -120,12 +159,13 @@ final class Semaphore extends HeldLock {
 
     @Override
     boolean destroy() throws LockException {
-        LockStore.QueryResult result = list(LockStore.QueryOptions.NONE);
+        LockStore.QueryResult result = query(LockStore.QueryOptions.NONE);
         LockEntry entry = find(result);
         if (entry == null) {
             return true;
         }
-        if (!contents(result).withoutDeadHolders(result.entries()).holders().isEmpty()) {
+        // Deleting the key would also free the slots of dead holders.
+        if (!contents(result).holders().isEmpty()) {
             return false;
         }
         return LockException.attempt("remove semaphore", () -> store.deleteCas(entry));

@@ -82,11 +82,11 @@ record SemaphoreContents(long limit, Set<String> holders) {
         return holders;
     }
 
-    /** Returns a copy without dead holders, whose sessions no longer hold any of the keys. */
-    SemaphoreContents withoutDeadHolders(List<LockEntry> entries) {
-        Set<String> liveHolders = new TreeSet<>(holders);
-        liveHolders.retainAll(entries.stream().map(LockEntry::session).collect(Collectors.toSet()));
-        return new SemaphoreContents(limit, liveHolders);
+    /** Returns the holders whose sessions no longer hold any of the keys. */
+    Set<String> deadHolders(List<LockEntry> entries) {
+        Set<String> dead = new TreeSet<>(holders);
+        entries.forEach(entry -> dead.remove(entry.session()));
+        return dead;
     }
 
     boolean isFull() {

@@ -5,6 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.cli.fixture.DevAgent;
 import dev.praetor.cli.fixture.Run;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -46,9 +50,12 @@ class LockCommandTest {
         return all;
     }
 
+    private static String createSession(String body) {
+        return agent.put("/v1/session/create", body).replaceAll("(?s).*\"ID\": *\"([^\"]+)\".*", "$1");
+    }
+
     private static String holdLock(String key, String flags) {
-        String created = agent.put("/v1/session/create", "{\"LockDelay\":\"0s\"}");
-        String session = created.replaceAll("(?s).*\"ID\": *\"([^\"]+)\".*", "$1");
+        String session = createSession("{\"LockDelay\":\"0s\"}");
         assertThat(agent.put("/v1/kv/" + key + "?acquire=" + session + "&flags=" + flags, "x"))
                 .isEqualTo("true");
         return session;
@@ -158,6 +165,50 @@ class LockCommandTest {
         agent.delete("/v1/kv/s/two?recurse");
         await().until(first::hasExited);
         assertThat(first.out()).contains("Lock lost, killing child\n");
+    }
+
+    /** Fills a semaphore with two holders whose sessions have ended. */
+    private static void addDeadHolders(String prefix, String firstDelay, String secondDelay) {
+        Set<String> holders = new HashSet<>();
+        for (String delay : List.of(firstDelay, secondDelay)) {
+            String session = createSession("{\"Behavior\":\"delete\",\"LockDelay\":\"" + delay + "\"}");
+            agent.put("/v1/kv/" + prefix + "/" + session + "?acquire=" + session, "");
+            agent.put("/v1/session/destroy/" + session, "");
+            holders.add(session);
+        }
+        agent.put(
+                "/v1/kv/" + prefix + "/.lock?flags=" + Semaphore.FLAGS,
+                new String(new SemaphoreContents(2, holders).encode(), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void deadHolderKeepsItsSlotDuringItsLockDelay() {
+        addDeadHolders("s/full", "60s", "60s");
+        assertThat(lock("-n=2", "-timeout=200ms", "s/full", "true").error())
+                .isEqualTo("Shutdown triggered or timeout during lock acquisition\n");
+
+        addDeadHolders("s/half", "60s", "1s");
+        assertThat(lock("-n=2", "-verbose", "s/half", "echo mine").out())
+                .contains("\nmine\n")
+                .endsWith("Cleanup aborted, lock in use\n");
+
+        addDeadHolders("s/free", "0s", "0s");
+        assertThat(lock("-n=2", "s/free", "echo mine").out()).isEqualTo("mine\n");
+        assertThat(agent.get("/v1/kv/s/free?keys")).isEmpty();
+    }
+
+    @Test
+    void semaphoreSessionHasNoNodeCheck() {
+        Run run = begin("-n=2", "-verbose", "s/checks", "exec sleep 120");
+        await().until(() -> run.out().contains("Starting handler"));
+        Matcher session = SESSION.matcher(agent.get("/v1/kv/s/checks?recurse"));
+        assertThat(session.find()).isTrue();
+        assertThat(agent.get("/v1/session/info/" + session.group(1)))
+                .contains("\"LockDelay\": 22000000000")
+                .doesNotContain("serfHealth");
+        agent.put("/v1/session/destroy/" + session.group(1), "");
+        await().until(run::hasExited);
+        assertThat(agent.get("/v1/kv/s/checks?keys")).isEmpty();
     }
 
     @Test

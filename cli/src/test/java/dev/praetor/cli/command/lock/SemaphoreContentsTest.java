@@ -63,8 +63,8 @@ class SemaphoreContentsTest {
         LockEntry alive = new LockEntry("p/a", "0", "a", new byte[0], "1");
         SemaphoreContents contents = new SemaphoreContents(2, Set.of("a", "dead"));
         assertThat(contents.isFull()).isTrue();
-        assertThat(contents.withoutDeadHolders(List.of(alive))).isEqualTo(new SemaphoreContents(2, Set.of("a")));
-        assertThat(contents.withoutDeadHolders(List.of(alive)).isFull()).isFalse();
+        assertThat(contents.deadHolders(List.of(alive))).containsExactly("dead");
+        assertThat(contents.without("dead").isFull()).isFalse();
         assertThat(contents.without("dead").with("b").holders()).containsExactlyInAnyOrder("a", "b");
     }
 }
