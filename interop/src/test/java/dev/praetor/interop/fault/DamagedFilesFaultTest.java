@@ -53,6 +53,7 @@ final class DamagedFilesFaultTest {
     private final Map<String, byte[]> earlier = new HashMap<>();
     private Cluster cluster;
     private int keys;
+    private boolean caseFailed;
 
     private record Case(FileFault fault, String kind, boolean leader) {
         @Override
@@ -71,23 +72,7 @@ final class DamagedFilesFaultTest {
     @TestFactory
     Stream<DynamicTest> oneDamagedFileLosesNothing() throws IOException {
         Profile.require("fault");
-        cluster = Cluster.start(
-                Layout.of(3, false, 0, false)
-                        .with("encrypt = \"" + Base64.getEncoder().encodeToString(new byte[32]) + "\"")
-                        .with("raft_snapshot_threshold = 20")
-                        .with("raft_trailing_logs = 10")
-                        .with("raft_snapshot_interval = \"1s\""),
-                directory);
-        Set<String> kinds = new TreeSet<>();
-        for (ServerProcess server : cluster.servers()) {
-            createFiles(server);
-            for (Map.Entry<String, Path> file : FileFault.kinds(server.data()).entrySet()) {
-                earlier.put(server.name() + file.getKey(), Files.readAllBytes(file.getValue()));
-                kinds.add(file.getKey());
-            }
-            server.start();
-            cluster.awaitWritable(LIMIT);
-        }
+        Set<String> kinds = startCluster();
         // A crash can leave temporary files, and RocksDB never reads its info logs.
         kinds.removeIf(kind -> kind.matches(".*(/temp/.*|tmp|/LOG.*)"));
         List<Case> cases = kinds.stream()
@@ -100,7 +85,42 @@ final class DamagedFilesFaultTest {
                 .filter(each -> only == null
                         ? Seed.SOAK || GATE.contains(each.toString())
                         : each.toString().matches(only))
-                .map(each -> DynamicTest.dynamicTest(each.toString(), () -> run(each)));
+                .map(each -> DynamicTest.dynamicTest(each.toString(), () -> runOnHealthyCluster(each)));
+    }
+
+    /** Returns the kinds of files that the servers have. */
+    private Set<String> startCluster() throws IOException {
+        earlier.clear();
+        keys = 0;
+        cluster = Cluster.start(
+                Layout.of(3, false, 0, false)
+                        .with("encrypt = \"" + Base64.getEncoder().encodeToString(new byte[32]) + "\"")
+                        .with("raft_snapshot_threshold = 20")
+                        .with("raft_trailing_logs = 10")
+                        .with("raft_snapshot_interval = \"1s\""),
+                Files.createTempDirectory(directory, "cluster"));
+        Set<String> kinds = new TreeSet<>();
+        for (ServerProcess server : cluster.servers()) {
+            createFiles(server);
+            for (Map.Entry<String, Path> file : FileFault.kinds(server.data()).entrySet()) {
+                earlier.put(server.name() + file.getKey(), Files.readAllBytes(file.getValue()));
+                kinds.add(file.getKey());
+            }
+            server.start();
+            cluster.awaitWritable(LIMIT);
+        }
+        return kinds;
+    }
+
+    /** A failed case may leave a server stopped or damaged, which would fail all later cases too. */
+    private void runOnHealthyCluster(Case damage) throws IOException {
+        if (caseFailed) {
+            stop();
+            startCluster();
+        }
+        caseFailed = true;
+        run(damage);
+        caseFailed = false;
     }
 
     /** Leaves a server stopped, with every kind of file. Some exist only after a snapshot or a restart. */
