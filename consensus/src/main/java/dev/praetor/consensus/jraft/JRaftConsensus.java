@@ -159,7 +159,7 @@ public final class JRaftConsensus implements Consensus {
         NodeManager.getInstance().addAddress(self.getEndpoint());
         node = new NodeImpl(ReplicatorWakeUps.group(), self);
         log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);
-        snapshots = new SnapshotSchedule(settings, node, machine, files.snapshots, timers, observer);
+        snapshots = new SnapshotSchedule(settings, node, machine, files, timers, observer);
         forks = new ForkGuard(node, self, files, repair, feed::latest, generation::isAwaitingSnapshot);
         membership = new Membership(node, settings.self(), addresses);
         transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);

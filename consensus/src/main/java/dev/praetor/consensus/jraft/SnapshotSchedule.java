@@ -3,12 +3,17 @@ package dev.praetor.consensus.jraft;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.UnlockedNode;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.RaftObserver;
+import dev.praetor.consensus.jraft.repair.RaftFiles;
 import dev.praetor.consensus.jraft.snapshot.SnapshotDirectory;
+import dev.praetor.consensus.jraft.storage.Position;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
+import dev.praetor.consensus.jraft.storage.RocksLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Decides when a member takes a Raft snapshot. A failed snapshot is retried at the next interval. Thread-safe. */
-final class SnapshotSchedule {
+final class SnapshotSchedule implements RocksLog.Healer {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
     private static final Duration REPLACEMENT_DELAY = Duration.ofMillis(500);
 
     private final NodeImpl node;
     private final RaftStateMachine machine;
     private final SnapshotDirectory snapshots;
+    private final RocksLog log;
     private final Path directory;
     private final Timers timers;
     private final RaftObserver observer;
@@ -41,12 +47,13 @@ final class SnapshotSchedule {
             JRaftSettings settings,
             NodeImpl node,
             RaftStateMachine machine,
-            SnapshotDirectory snapshots,
+            RaftFiles files,
             Timers timers,
             RaftObserver observer) {
         this.node = node;
         this.machine = machine;
-        this.snapshots = snapshots;
+        snapshots = files.snapshots;
+        log = files.log;
         this.timers = timers;
         this.observer = observer;
         directory = settings.directory();
@@ -55,6 +62,7 @@ final class SnapshotSchedule {
     }
 
     synchronized void start() {
+        log.healWith(this);
         next = timers.schedule(interval, this::tick);
     }
 
@@ -73,9 +81,23 @@ final class SnapshotSchedule {
         }
     }
 
-    /** Checks soon instead of at the next interval, because a follower is waiting for an intact snapshot. */
-    void hurry() {
-        reschedule(REPLACEMENT_DELAY);
+    @Override
+    public long appliedIndex() {
+        // JRaft's index includes configuration entries, but advances only after a whole batch.
+        return Math.max(
+                machine.appliedIndex(), new UnlockedNode(node).positions(0).applied());
+    }
+
+    @Override
+    public long snapshotIndex() {
+        return machine.snapshotIndex();
+    }
+
+    /** Checks soon instead of at the next interval, because a file is damaged and a follower may be waiting. */
+    @Override
+    public void hurry() {
+        // The caller may hold a JRaft lock that a tick is waiting for.
+        timers.schedule(Duration.ZERO, () -> reschedule(REPLACEMENT_DELAY));
     }
 
     private synchronized void reschedule(Duration delay) {
@@ -91,7 +113,9 @@ final class SnapshotSchedule {
         }
         // RocksDB keeps creating files with its own permissions.
         Thread.startVirtualThread(() -> PrivateFiles.restrictTree(directory));
-        if (machine.isRestoreInLog()
+        if (log.unreadableIndex() > 0) {
+            Tasks.run("raft_snapshot", () -> take(this::dropUnreadableEntries));
+        } else if (machine.isRestoreInLog()
                 || snapshots.isDamaged()
                 || !snapshots.error().isEmpty()
                 || machine.appliedIndex() - machine.snapshotIndex() >= threshold) {
@@ -100,16 +124,29 @@ final class SnapshotSchedule {
         reschedule(interval);
     }
 
+    /** JRaft usually keeps the entries since the previous snapshot. If this one failed, that one may be enough. */
+    private void dropUnreadableEntries(Status snapshot) {
+        warnIfFailed(snapshot);
+        boolean busy = snapshot.getRaftError() == RaftError.EBUSY;
+        if (!busy && log.unreadableIndex() <= Position.of(snapshots.latest()).index()) {
+            new UnlockedNode(node).log().clearBufferedLogs();
+        } else if (busy || snapshot.isOk()) {
+            hurry();
+        }
+    }
+
     void takeOrWarn() {
-        take(status -> {
-            if (!status.isOk()) {
-                LOG.warn("failed to take a Raft snapshot: {}", status.getErrorMsg());
-            }
-        });
+        take(SnapshotSchedule::warnIfFailed);
+    }
+
+    private static void warnIfFailed(Status status) {
+        if (!status.isOk()) {
+            LOG.warn("failed to take a Raft snapshot: {}", status.getErrorMsg());
+        }
     }
 
     void take(Closure done) {
-        if (machine.appliedIndex() == machine.snapshotIndex()) {
+        if (machine.appliedIndex() == machine.snapshotIndex() && log.unreadableIndex() == 0 && !snapshots.isDamaged()) {
             done.run(Status.OK());
             return;
         }

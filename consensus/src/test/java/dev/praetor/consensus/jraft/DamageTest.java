@@ -140,6 +140,24 @@ class DamageTest {
                 .hasMessageContaining("checksum mismatch");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5})
+    void ignoresACorruptEntryThatTheSnapshotCovers(int later) throws IOException {
+        try (DurableCluster cluster = new DurableCluster(directory)) {
+            cluster.start("a", "a");
+            cluster.writeAndSnapshot("data/covered", 20);
+            cluster.write("data/later", later);
+            cluster.stop("a");
+            Path log = FileFault.kinds(cluster.files("a")).get("log/N.log");
+            flip(log, Files.size(log) / 2);
+
+            cluster.start("a");
+            cluster.write("data/after", 1);
+            cluster.awaitKeys("data", 21 + later);
+            assertThat(cluster.fatalErrors).isEmpty();
+        }
+    }
+
     /** On its own, RocksDB would treat this record as truncated by a crash and drop everything after it. */
     @Test
     void rejectsARecordWhoseLengthRunsPastTheEndOfTheLog() throws IOException {

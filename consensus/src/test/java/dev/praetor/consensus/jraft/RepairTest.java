@@ -13,9 +13,12 @@ import dev.praetor.consensus.Forks;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.StorageStatus;
 import dev.praetor.consensus.Submission;
+import dev.praetor.consensus.jraft.storage.LogContents;
 import dev.praetor.consensus.jraft.storage.MetaFile;
+import dev.praetor.consensus.jraft.storage.Position;
 import dev.praetor.consensus.jraft.storage.RecoveryFiles;
 import dev.praetor.model.recovery.RecoveryDecision;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Storage faults on running members, forks, and repairs that are interrupted or lack a quorum. */
 @Tag("slow")
@@ -197,25 +201,54 @@ class RepairTest {
         await().until(() -> cluster.node("a").storage().equals(StorageStatus.HEALTHY));
     }
 
-    @Test
-    void aLeaderThatReadsADamagedEntryRestartsIntoARepair() throws IOException {
+    /** The lagging member is needed for the quorum, so the cluster would not survive the leader's restart. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLeaderReplacesUnreadableEntriesWithASnapshot(boolean alreadyCovered) throws IOException {
         cluster.startThree();
         cluster.stop("c");
         cluster.write("data", 200);
-        cluster.writeAndSnapshot("more", 1);
+        if (alreadyCovered) {
+            cluster.writeAndSnapshot("more", 1);
+        } else {
+            // The restart replays these entries, so they must exceed RocksDB's block cache.
+            Commands.await(cluster.leader().apply(Commands.set("large", "v".repeat(5 << 20)), Consensus.ANY_TERM));
+        }
         cluster.stop("a", "b");
         cluster.start("a");
         cluster.start("b");
         cluster.elect("a");
-        FileFault.ZERO.inject(file("a", "log/N.sst"), new byte[0], new SplittableRandom(1));
+        Path log = cluster.files("a").resolve("log");
+        for (File table : FileUtils.listFiles(log.toFile(), new String[] {"sst"}, false)) {
+            FileFault.ZERO.inject(table.toPath(), new byte[0], new SplittableRandom(1));
+        }
 
+        cluster.stop("b");
         cluster.start("c");
-        cluster.restartOnRequest("a");
         cluster.awaitKeys("data", 200);
+        cluster.write("data/after", 1);
 
-        assertThat(cluster.node("a").storage().setAside()).hasSize(1);
-        // JRaft reports the missing entry too, which an agent ignores during its restart.
-        cluster.fatalErrors.removeIf(error -> error.contains("Corrupted entry"));
+        assertThat(cluster.restarting).isEmpty();
+        cluster.stop("a");
+        assertThat(LogContents.read(log, Position.NONE).terms().firstKey()).isGreaterThan(200);
+        assertThat(cluster.start("a").storage()).isEqualTo(StorageStatus.HEALTHY);
+        cluster.awaitKeys("data", 201);
+    }
+
+    @Test
+    void aForcedRepairNeedsNoAccessibleFile() throws IOException {
+        cluster.startThree();
+        cluster.writeAndSnapshot("data", 5);
+        cluster.stop("c");
+        for (Path file : FileFault.kinds(cluster.files("c")).values()) {
+            Files.delete(file);
+            Files.createSymbolicLink(file, file);
+        }
+        assertThatThrownBy(() -> cluster.start("c")).hasMessageContaining("the permissions");
+
+        Files.createFile(cluster.files("c").resolve("repair"));
+        cluster.start("c");
+        cluster.awaitKeys("data", 5);
     }
 
     /** The healthy member has just restarted without a leader, so only its mark says what is committed. */

@@ -10,6 +10,7 @@ import dev.praetor.consensus.jraft.snapshot.SnapshotDirectory;
 import dev.praetor.consensus.jraft.storage.DamageException;
 import dev.praetor.consensus.jraft.storage.IdentityFile;
 import dev.praetor.consensus.jraft.storage.LogContents;
+import dev.praetor.consensus.jraft.storage.LogDirectory;
 import dev.praetor.consensus.jraft.storage.Mark;
 import dev.praetor.consensus.jraft.storage.MarkFile;
 import dev.praetor.consensus.jraft.storage.MetaFile;
@@ -69,8 +70,9 @@ public final class RaftFiles {
     public RaftFiles(Path directory, String self, FatalErrorHandler fatal) throws IOException {
         this.directory = directory;
         this.self = self;
-        audit = new StorageAudit(directory, self, fatal);
+        LogDirectory.prepare(directory.resolve(LOG));
         pending = RepairFile.read(directory);
+        audit = new StorageAudit(directory, self, pending != null, fatal);
         DamageException damage = audit.damage();
         if (damage != null && pending == null && !audit.hasOtherVoters()) {
             throw audit.voters().isEmpty()

@@ -230,7 +230,7 @@ public final class Repair implements RequestScreen {
         }
     }
 
-    /** Leaves the decision to the next start's audit, because a read error may not recur. */
+    /** Memory lacks the entry, so the member cannot go on. The next audit decides, as the error may not recur. */
     private void restartForAudit(String damage) {
         if (leave(damage)) {
             fatal.restart(damage);

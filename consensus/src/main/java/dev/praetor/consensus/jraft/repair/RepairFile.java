@@ -28,10 +28,21 @@ record RepairFile(String reason, String aside, String elected) {
         if (Files.notExists(file)) {
             return null;
         }
-        Matcher fields = FORMAT.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        Matcher fields = FORMAT.matcher(contents(file));
         return fields.matches()
                 ? new RepairFile(fields.group(3), fields.group(1), fields.group(2))
                 : new RepairFile("the file " + file + " requests a repair", "", "");
+    }
+
+    private static String contents(Path file) throws IOException {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        } catch (IOException unreadable) {
+            if (Files.exists(file)) {
+                return "";
+            }
+            throw unreadable;
+        }
     }
 
     void write(Path directory) throws IOException {

@@ -1,6 +1,7 @@
 package dev.praetor.consensus.jraft.repair;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
+import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.jraft.snapshot.SnapshotDirectory;
 import dev.praetor.consensus.jraft.storage.DamageException;
@@ -34,17 +35,24 @@ final class StorageAudit {
 
     private final Path directory;
     private final String self;
+    private final boolean repairing;
     private final Mark mark;
     private final List<DamageException> damage = new ArrayList<>();
 
-    /** @throws ConsensusStartException if a file is inaccessible, which says nothing about its contents */
-    StorageAudit(Path directory, String self, FatalErrorHandler fatal) {
+    /**
+     * @param repairing whether a repair has been requested, which needs none of the files
+     * @throws ConsensusStartException if a needed file is inaccessible, which says nothing about its contents
+     */
+    StorageAudit(Path directory, String self, boolean repairing, FatalErrorHandler fatal) {
         this.directory = directory;
         this.self = self;
-        log = read(() -> LogContents.read(directory.resolve(RaftFiles.LOG))).orElse(LogContents.EMPTY);
+        this.repairing = repairing;
         mark = MarkFile.read(directory);
         snapshot = read(() -> SnapshotDirectory.inspect(directory.resolve(RaftFiles.SNAPSHOTS)))
                 .orElse(null);
+        Position covered = Position.of(snapshot);
+        log = read(() -> LogContents.read(directory.resolve(RaftFiles.LOG), covered))
+                .orElse(LogContents.EMPTY);
         checkCoverage();
         // A member without data belongs to no cluster, because it holds no entries that a cluster could rely on.
         boolean isNew = damage.isEmpty() && last().index() == 0;
@@ -72,8 +80,13 @@ final class StorageAudit {
             return Optional.ofNullable(file.get());
         } catch (DamageException damaged) {
             damage.add(damaged);
-            return Optional.empty();
+        } catch (ConsensusStartException inaccessible) {
+            if (!repairing) {
+                throw inaccessible;
+            }
+            report(String.valueOf(inaccessible.getMessage()), "");
         }
+        return Optional.empty();
     }
 
     private void report(String problem, String remedy) {
@@ -107,7 +120,7 @@ final class StorageAudit {
                             + mark.reached().index(),
                     remedy);
         }
-        if (mark.reached().index() > 0 && !LogContents.hasWriteAheadLog(path)) {
+        if (mark.reached().index() > 0 && !log.hasWriteAheadLog()) {
             report("the newest file of the Raft log in " + path + " is missing", remedy);
         }
     }

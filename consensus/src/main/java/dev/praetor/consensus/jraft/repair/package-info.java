@@ -15,10 +15,20 @@
  *
  * <h2>Detection</h2>
  *
- * <p>{@link StorageAudit} reads every file at startup, before any is opened for writing. Checksums find corruption.
- * They cannot find a log that is intact but too short, so a {@link dev.praetor.consensus.jraft.storage.Mark} outside
- * the log records how far it has reached. A running server that finds a problem restarts, so there is only one path
- * into a repair, and no cache or watch survives from the wrong state.
+ * <p>The log is <em>damaged</em> if an entry after the snapshot was synced and can no longer be read, for whatever
+ * reason. {@link StorageAudit} reads every file at startup, before any is opened for writing. Checksums cannot find a
+ * log that is intact but too short, so a {@link dev.praetor.consensus.jraft.storage.Mark} outside the log records how
+ * far it has reached. The mark lags, so a later append in the log also proves that an entry was synced. Unreadable
+ * entries that the snapshot covers are dropped, because the member has forgotten nothing.
+ *
+ * <h2>Healing</h2>
+ *
+ * <p>A running member has forgotten nothing either if it has applied the unreadable entry. It stays in Raft, takes a
+ * snapshot, truncates its log and moves the rest to new files. A repair would be wrong here: a leader reads old entries
+ * exactly when a follower lags or is being repaired, so the quorum may not survive without it.
+ *
+ * <p>Only a member whose memory is wrong, or lacks the entry, restarts. So there is one path into a repair, and no
+ * cache or watch survives from the wrong state.
  *
  * <h2>States</h2>
  *

@@ -1,6 +1,7 @@
 package dev.praetor.consensus.jraft.rpc;
 
 import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.option.RpcOptions;
@@ -140,6 +141,11 @@ final class TransportClient implements RpcClient {
             }
         };
         if (message instanceof AppendEntriesRequest append && kind == RaftMessage.APPEND) {
+            if (hasStub(append)) {
+                // JRaft retries after a heartbeat interval, and sends the snapshot once that has replaced the entry.
+                responseCallback.failed("an entry of this server's Raft log is unreadable", false);
+                return;
+            }
             options().transport().appending(Peers.memberId(endpoint), append.getEntriesCount());
         }
         options()
@@ -151,6 +157,11 @@ final class TransportClient implements RpcClient {
                         message.toByteArray(),
                         Duration.ofMillis(timeoutMillis + options().allowanceMillis()),
                         responseCallback);
+    }
+
+    /** The log returns an entry without a type in place of one that it cannot read. */
+    private static boolean hasStub(AppendEntriesRequest request) {
+        return request.getEntriesList().stream().anyMatch(entry -> entry.getType() == EntryType.ENTRY_TYPE_UNKNOWN);
     }
 
     private static boolean hasNewestEntries(AppendEntriesRequest request) {

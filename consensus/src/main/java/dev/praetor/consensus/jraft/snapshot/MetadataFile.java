@@ -4,14 +4,13 @@ import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
 import com.alipay.sofa.jraft.entity.LocalStorageOutter.LocalSnapshotPbMeta;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.praetor.base.file.DurableFile;
+import dev.praetor.consensus.jraft.storage.Remedies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +57,17 @@ final class MetadataFile {
         DurableFile.replace(snapshot.resolve(NAME), encode(meta));
     }
 
-    /** Returns null if the file is missing or malformed. */
+    /** Returns null if the file is damaged. */
     static @Nullable SnapshotMeta read(Path snapshot) throws IOException {
         try (InputStream in = Files.newInputStream(snapshot.resolve(NAME))) {
             byte[] bytes = in.readNBytes(MAX_BYTES);
             SnapshotMeta meta = parseMessage(ByteBuffer.wrap(bytes).position(Math.min(HEADER, bytes.length)));
             return meta.isInitialized() && Arrays.equals(bytes, encode(meta)) ? meta : null;
-        } catch (NoSuchFileException | InvalidProtocolBufferException damaged) {
-            return null;
+        } catch (IOException cause) {
+            if (Remedies.isDamage(cause)) {
+                return null;
+            }
+            throw cause;
         }
     }
 }

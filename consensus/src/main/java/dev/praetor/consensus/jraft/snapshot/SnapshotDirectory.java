@@ -8,6 +8,7 @@ import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.Remedies;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,6 +90,8 @@ public final class SnapshotDirectory {
                     snapshots.put(Long.parseLong(name.group(1)), entry);
                 }
             });
+        } catch (UncheckedIOException unreadable) {
+            throw unreadable.getCause();
         }
         return snapshots;
     }

@@ -3,7 +3,7 @@ package dev.praetor.consensus.jraft.storage;
 import dev.praetor.consensus.ConsensusStartException;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when a Raft file is corrupt, missing or out of date, as opposed to inaccessible. */
+/** Thrown when a Raft file is corrupt, unreadable, missing or out of date, as opposed to inaccessible. */
 public final class DamageException extends ConsensusStartException {
     private static final long serialVersionUID = 1;
 

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 /** Wraps a log to record write metrics and detect stalls. As thread-safe as the wrapped log. */
 public final class MeasuredLog implements LogStorage {
 
-    private final LogStorage log;
+    private final RocksLog log;
     private final BooleanSupplier leading;
     private final RaftObserver observer;
     private final DiskWatch disk;
@@ -19,7 +19,7 @@ public final class MeasuredLog implements LogStorage {
     /**
      * @param leading called on each append to check whether this member is the leader
      */
-    public MeasuredLog(LogStorage log, BooleanSupplier leading, RaftObserver observer, DiskWatch disk) {
+    public MeasuredLog(RocksLog log, BooleanSupplier leading, RaftObserver observer, DiskWatch disk) {
         this.log = log;
         this.leading = leading;
         this.observer = observer;
@@ -48,7 +48,7 @@ public final class MeasuredLog implements LogStorage {
 
     @Override
     public LogEntry getEntry(long index) {
-        return log.getEntry(index);
+        return log.getEntryOrStub(index);
     }
 
     @Override

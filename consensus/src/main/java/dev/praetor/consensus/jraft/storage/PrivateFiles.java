@@ -3,15 +3,14 @@ package dev.praetor.consensus.jraft.storage;
 import dev.praetor.base.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Restricts files to their owner, with mode 0700 for directories and 0600 for files. Modes are left alone on file
@@ -35,33 +34,19 @@ public final class PrivateFiles {
         restrict(file, FILE);
     }
 
-    /** Restricts a directory recursively, ignoring files that are deleted concurrently. */
-    public static void restrictTree(Path directory) {
+    /**
+     * Restricts the contents of a directory from {@link #createDirectory}, whose own mode already keeps others out. So
+     * this skips files that are inaccessible, as those of a repair may be.
+     */
+    public static void restrictTree(Path path) {
+        boolean isDirectory = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
         try {
-            Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes)
-                        throws IOException {
-                    restrict(visited, DIRECTORY);
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                    restrict(file, FILE);
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFileFailed(Path file, IOException cause) throws IOException {
-                    if (cause instanceof NoSuchFileException) {
-                        return FileVisitResult.CONTINUE;
-                    }
-                    throw cause;
-                }
-            });
-        } catch (IOException cause) {
-            throw new UncheckedIOException(cause);
+            restrict(path, Files.isDirectory(path) ? DIRECTORY : FILE);
+            try (Stream<Path> children = isDirectory ? Files.list(path) : Stream.empty()) {
+                children.forEach(PrivateFiles::restrictTree);
+            }
+        } catch (IOException | UncheckedIOException inaccessible) {
+            // The code that needs the file reports the error.
         }
     }
 

@@ -2,13 +2,24 @@ package dev.praetor.consensus.jraft.storage;
 
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.consensus.ConsensusStartException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/** Chooses the advice for a file that cannot be opened. Only damage justifies replacing or deleting data. */
+/**
+ * Tells damage from a problem of the environment, and chooses the advice. Only damage justifies replacing data, so it
+ * needs evidence: the file is missing, or it opens and then cannot be read or verified. A full disk, wrong permissions
+ * and a lack of file descriptors cause neither.
+ */
 public final class Remedies {
     public static final String REBUILD = "; nothing was changed. If no other server has the data, keep this data"
         + " directory, start with an empty one and run \"snapshot restore\" on a backup or on a file in recovery/ (see"
@@ -16,6 +27,12 @@ public final class Remedies {
 
     private static final String ENVIRONMENT =
             "; check the disk's free space, the permissions and the limit on open files, and start again";
+
+    private static final Pattern ROCKS_FILE =
+            Pattern.compile("/([0-9]+\\.(?:sst|log)|MANIFEST-[0-9]+|CURRENT|IDENTITY)(?=[: ]|$)");
+
+    /** Only its text tells a bad inode from a lack of file descriptors. In another language, it is not damage. */
+    private static final String EIO = "Input/output error";
 
     private Remedies() {}
 
@@ -34,13 +51,36 @@ public final class Remedies {
                 : String.valueOf(cause.getMessage());
     }
 
-    static boolean isDamage(Exception cause) {
-        Status status = status(cause);
-        if (status != null && status.getCode() == Status.Code.IOError) {
-            // RocksDB's Java API has no code for a missing file.
-            return String.valueOf(cause.getMessage()).contains("No such file or directory");
+    /** Returns whether a failed read shows that the file itself is at fault. */
+    public static boolean isDamage(Exception cause) {
+        if (cause instanceof FileSystemException error) {
+            return error instanceof NoSuchFileException || EIO.equals(error.getReason());
         }
-        return !(cause instanceof FileSystemException) || cause instanceof NoSuchFileException;
+        return !isRocksIoError(cause);
+    }
+
+    /**
+     * Returns the reason for a failed read of a database. RocksDB has one code for all I/O errors, so this reads the
+     * file that the error names, and returns the original error only if that succeeds.
+     */
+    static Exception explain(Exception cause, Path database) {
+        Matcher name = ROCKS_FILE.matcher(String.valueOf(cause.getMessage()));
+        if (!isRocksIoError(cause) || !name.find()) {
+            return cause;
+        }
+        try (InputStream file = Files.newInputStream(database.resolve(name.group(1)))) {
+            file.transferTo(OutputStream.nullOutputStream());
+            return cause;
+        } catch (FileSystemException unopened) {
+            return unopened;
+        } catch (IOException unreadable) {
+            return new IOException(cause.getMessage(), unreadable);
+        }
+    }
+
+    private static boolean isRocksIoError(Exception cause) {
+        Status status = status(cause);
+        return status != null && status.getCode() == Status.Code.IOError;
     }
 
     private static String ofEnvironment(Exception cause) {

@@ -1,10 +1,13 @@
 package dev.praetor.consensus.jraft.storage;
 
+import static dev.praetor.consensus.jraft.storage.StoredEntries.key;
+
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
-import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.LogEntryEncoder;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
@@ -12,18 +15,17 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.FatalErrorHandler;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,10 @@ import org.slf4j.LoggerFactory;
  * the middle (by default RocksDB drops everything after the first bad write-ahead log record), and ignores the block
  * cache size. {@link LogContents} verifies the log before it is opened, and until then it reads as empty.
  *
- * <p>Reads run concurrently with appends. The lock only keeps the database open while it is in use.
+ * <p>An unreadable entry is no loss once it has been applied. The log then asks its {@link Healer} for a snapshot, and
+ * moves to new files when the entry has been truncated. See {@link dev.praetor.consensus.jraft.repair}.
+ *
+ * <p>One thread writes at a time, and reads run concurrently. The lock only keeps the database open while it is in use.
  */
 public final class RocksLog implements LogStorage {
 
@@ -46,18 +51,34 @@ public final class RocksLog implements LogStorage {
     private final MarkFile mark;
     private final FatalErrorHandler fatal;
     private final LogEntryEncoder encoder = LogEntryV2CodecFactory.getInstance().encoder();
-    private final LogEntryDecoder decoder = LogEntryV2CodecFactory.getInstance().decoder();
+    private final LogTerms terms = new LogTerms();
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private final RocksSettings settings;
     private final List<LogEntry> configurations = new ArrayList<>();
     private volatile boolean written;
     private volatile Consumer<LogEntry> onSynced = _ -> {};
     private volatile Consumer<String> onDamage;
+    private volatile @Nullable Healer healer;
+
+    /** The highest index that is known to be unreadable, or 0. */
+    private final AtomicLong unreadable = new AtomicLong();
 
     /** The last appended entry, or null. JRaft reads it for every append, to find its term. */
     private volatile @Nullable LogEntry newest;
 
     private @Nullable RocksDB database;
+
+    /** Replaces unreadable entries with a snapshot of the state in memory. No method may block. */
+    public interface Healer {
+        /** Returns the last entry that the state machine will never read again. */
+        long appliedIndex();
+
+        /** Returns an applied entry that a durable snapshot covers, or 0. */
+        long snapshotIndex();
+
+        /** Starts to take a snapshot and to truncate the log beyond {@link RocksLog#unreadableIndex}. */
+        void hurry();
+    }
 
     public RocksLog(Path directory, MarkFile mark, FatalErrorHandler fatal) {
         this.directory = directory;
@@ -83,8 +104,20 @@ public final class RocksLog implements LogStorage {
                         .log("dropping the last append to the Raft log, which a crash left incomplete");
                 WriteAheadFile.truncate(torn.getKey(), torn.getValue());
             }
-            database = RocksDB.open(settings.options(), directory.toString());
-            PrivateFiles.restrictTree(directory);
+            LogContents.Obsolete obsolete = contents.obsolete();
+            if (obsolete != null) {
+                LOG.atWarn()
+                        .addKeyValue("path", directory)
+                        .addKeyValue("error", obsolete.error())
+                        .log("dropping unreadable Raft log entries that the snapshot covers; check this server's disk");
+                LogDirectory.writeCopy(
+                        directory,
+                        settings,
+                        copy -> StoredEntries.readAfter(directory, obsolete.snapshotIndex(), copy));
+                LogDirectory.switchToCopy(directory);
+            }
+            openDatabase();
+            terms.load(contents);
             configurations.addAll(contents.configurations());
             written = contents.last().index() > 0;
         } catch (RocksDBException | IOException cause) {
@@ -92,11 +125,17 @@ public final class RocksLog implements LogStorage {
             String message = String.valueOf(cause.getMessage());
             // RocksDB has no status code for a held lock. Failing to create the lock file is a different error.
             throw message.startsWith("While lock file") || message.startsWith("lock hold by current process")
-                    ? new ConsensusStartException(step + ": " + message + LogContents.IN_USE, cause)
+                    ? new ConsensusStartException(step + ": " + message + LogDirectory.IN_USE, cause)
                     : Remedies.failure(step, cause, Remedies.REBUILD);
         } finally {
             lock.writeLock().unlock();
         }
+    }
+
+    private void openDatabase() throws RocksDBException {
+        database = RocksDB.open(settings.options(), directory.toString());
+        PrivateFiles.restrictTree(directory);
+        LogDirectory.deleteLeftovers(directory);
     }
 
     /** Sets the listener that receives the last entry of each append, on the appending thread. */
@@ -104,9 +143,18 @@ public final class RocksLog implements LogStorage {
         onSynced = listener;
     }
 
-    /** Sets the listener for a corrupt or missing file. It gets the error message, and must restart the server. */
+    /** Sets the listener for the loss of an unapplied entry. It gets the error, and must restart the server. */
     public void onDamage(Consumer<String> listener) {
         onDamage = listener;
+    }
+
+    public void healWith(Healer snapshots) {
+        healer = snapshots;
+    }
+
+    /** Returns the highest index that is known to be unreadable, or 0 if there is none. Does no I/O. */
+    public long unreadableIndex() {
+        return unreadable.get();
     }
 
     /** Returns whether anything was ever written to this log. Does no I/O. */
@@ -148,46 +196,150 @@ public final class RocksLog implements LogStorage {
     }
 
     /** An operation on the open database. */
-    private interface Operation<T> {
-        T run(RocksDB db) throws RocksDBException;
+    private interface Operation {
+        void run(RocksDB db) throws RocksDBException, IOException;
     }
 
-    private <T> T withDatabase(String action, T fallback, Operation<T> work) {
+    /** Returns false if the database is closed. */
+    private boolean withDatabase(Operation work) throws RocksDBException, IOException {
         lock.readLock().lock();
         try {
             RocksDB db = database;
-            return db == null ? fallback : work.run(db);
-        } catch (RocksDBException cause) {
-            String message = "cannot " + action + " the Raft log in " + directory + ": " + cause.getMessage();
-            if (Remedies.isDamage(cause)) {
-                onDamage.accept(message);
-            } else {
-                fatal.fatal(message, cause);
+            if (db != null) {
+                work.run(db);
             }
-            return fallback;
+            return db != null;
         } finally {
             lock.readLock().unlock();
         }
     }
 
+    /** Once a compaction has met a damaged table, RocksDB rejects all writes. They then continue in new files. */
+    private boolean write(String action, Operation change) {
+        try {
+            try {
+                return withDatabase(change);
+            } catch (RocksDBException cause) {
+                if (!hasDamagedTable()) {
+                    throw cause;
+                }
+                return moveToNewFiles(cause) && withDatabase(change);
+            }
+        } catch (RocksDBException | IOException cause) {
+            fatal.fatal(failure(action, cause), cause);
+            return false;
+        }
+    }
+
+    private String failure(String action, Exception cause) {
+        return "cannot " + action + " the Raft log in " + directory + ": " + Remedies.describe(cause);
+    }
+
+    private boolean hasDamagedTable() {
+        try {
+            withDatabase(RocksDB::verifyChecksum);
+            return false;
+        } catch (RocksDBException | IOException cause) {
+            return isDamage(cause);
+        }
+    }
+
+    private boolean isDamage(Exception failedRead) {
+        return Remedies.isDamage(Remedies.explain(failedRead, directory));
+    }
+
+    /** Leaves out the entries that the snapshot covers, because writes wait for the copy. */
+    private boolean moveToNewFiles(RocksDBException cause) throws RocksDBException, IOException {
+        Healer current = healer;
+        long covered = current == null ? 0 : current.snapshotIndex();
+        markUnreadable(covered, cause);
+        return copyFrom(Math.max(terms.first(), covered + 1)) && switchToCopy();
+    }
+
+    private boolean copyFrom(long first) throws RocksDBException, IOException {
+        return withDatabase(db -> LogDirectory.writeCopy(directory, settings, copy -> {
+            for (long index = first; index <= terms.last(); index++) {
+                copy.accept(index, valueToCopy(db, index));
+            }
+        }));
+    }
+
+    /** A damaged entry becomes an empty value, so that a start before the next snapshot still finds the damage. */
+    private byte[] valueToCopy(RocksDB db, long index) throws RocksDBException, IOException {
+        try {
+            byte[] value = db.get(key(index));
+            StoredEntries.decode(index, value);
+            return value;
+        } catch (RocksDBException | IOException cause) {
+            if (!isDamage(cause)) {
+                throw cause;
+            }
+            markUnreadable(index, cause);
+            return new byte[0];
+        }
+    }
+
+    private boolean switchToCopy() {
+        lock.writeLock().lock();
+        try {
+            RocksDB damaged = database;
+            if (damaged == null) {
+                return false;
+            }
+            database = null;
+            damaged.close();
+            LogDirectory.switchToCopy(directory);
+            openDatabase();
+            LOG.atWarn().addKeyValue("path", directory).log("replaced the damaged files of the Raft log");
+            return true;
+        } catch (RocksDBException | IOException cause) {
+            fatal.fatal(failure("replace", cause), cause);
+            return false;
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private void markUnreadable(long index, Exception cause) {
+        long before = unreadable.getAndAccumulate(index, Math::max);
+        Healer current = healer;
+        if (index <= before || current == null) {
+            return;
+        }
+        if (before == 0) {
+            LOG.atError()
+                    .addKeyValue("error", failure("read", cause))
+                    .log("part of the Raft log is unreadable and will be replaced by a snapshot from memory; check this"
+                            + " server's disk");
+        }
+        current.hurry();
+    }
+
+    /** Call after the entries before an index were deleted. Returns false after a fatal error. */
+    private boolean dropDamageBefore(long index) {
+        long damaged = unreadable.getAndUpdate(highest -> highest < index ? 0 : highest);
+        try {
+            return damaged == 0 || damaged >= index || (copyFrom(terms.first()) && switchToCopy());
+        } catch (RocksDBException | IOException cause) {
+            // The old files still work, and the next compaction or start that meets the damage tries again.
+            LOG.warn("{}", failure("replace the damaged files of", cause));
+            return true;
+        }
+    }
+
+    private boolean isApplied(long index) {
+        Healer current = healer;
+        return current != null && index <= current.appliedIndex();
+    }
+
     @Override
     public long getFirstLogIndex() {
-        return withDatabase("read", 1L, db -> {
-            try (RocksIterator entries = db.newIterator(settings.totalOrderRead())) {
-                entries.seekToFirst();
-                return entries.isValid() ? index(entries.key()) : 1L;
-            }
-        });
+        return terms.first();
     }
 
     @Override
     public long getLastLogIndex() {
-        return withDatabase("read", 0L, db -> {
-            try (RocksIterator entries = db.newIterator(settings.totalOrderRead())) {
-                entries.seekToLast();
-                return entries.isValid() ? index(entries.key()) : 0L;
-            }
-        });
+        return terms.last();
     }
 
     @Override
@@ -197,15 +349,53 @@ public final class RocksLog implements LogStorage {
         if (cached != null && cached.getId().getIndex() == index) {
             return cached;
         }
-        byte[] value = withDatabase("read", null, db -> db.get(key(index)));
-        return value == null ? null : decoder.decode(value);
+        // Each attempt to read a bad sector can take seconds.
+        if (!terms.contains(index) || (index <= unreadable.get() && isApplied(index))) {
+            return null;
+        }
+        try {
+            return read(index);
+        } catch (RocksDBException | IOException cause) {
+            if (isApplied(index)) {
+                markUnreadable(index, cause);
+            } else if (isDamage(cause)) {
+                onDamage.accept(failure("read", cause));
+            } else {
+                fatal.fatal(failure("read", cause), cause);
+            }
+            return null;
+        }
+    }
+
+    /** Returns null if the database is closed, or the entry has just been truncated. */
+    private @Nullable LogEntry read(long index) throws RocksDBException, IOException {
+        lock.readLock().lock();
+        try {
+            byte[] value = database == null ? null : database.get(key(index));
+            return value == null ? null : StoredEntries.decode(index, value);
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /**
+     * Like {@link #getEntry}, but returns a <em>stub</em> for an applied entry that is unreadable, because JRaft stops
+     * for good if an entry is missing. A stub has only an index and a term, and the transport does not send it.
+     */
+    LogEntry getEntryOrStub(long index) {
+        LogEntry entry = getEntry(index);
+        if (entry != null || !isApplied(index)) {
+            return entry;
+        }
+        LogEntry stub = new LogEntry(EntryType.ENTRY_TYPE_UNKNOWN);
+        stub.setId(new LogId(index, terms.term(index)));
+        return stub;
     }
 
     @Override
     @Deprecated
     public long getTerm(long index) {
-        LogEntry entry = getEntry(index);
-        return entry == null ? 0 : entry.getId().getTerm();
+        return terms.term(index);
     }
 
     @Override
@@ -216,46 +406,53 @@ public final class RocksLog implements LogStorage {
     @Override
     public int appendEntries(List<LogEntry> added) {
         written = true;
-        int count = withDatabase("append to", 0, db -> {
-            try (WriteBatch batch = new WriteBatch()) {
-                for (LogEntry entry : added) {
-                    batch.put(key(entry.getId().getIndex()), encoder.encode(entry));
-                }
-                db.write(settings.syncWrite(), batch);
-            }
-            newest = added.isEmpty() ? null : added.getLast();
-            return added.size();
-        });
-        if (count > 0) {
-            mark.appended(added);
-            onSynced.accept(added.getLast());
+        boolean synced = !added.isEmpty()
+                && write("append to", db -> {
+                    try (WriteBatch batch = new WriteBatch()) {
+                        for (LogEntry entry : added) {
+                            batch.put(key(entry.getId().getIndex()), encoder.encode(entry));
+                        }
+                        db.write(settings.syncWrite(), batch);
+                    }
+                    newest = added.getLast();
+                });
+        if (!synced) {
+            return 0;
         }
-        return count;
+        added.forEach(entry -> terms.add(Position.of(entry)));
+        mark.appended(added);
+        onSynced.accept(added.getLast());
+        return added.size();
     }
 
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
         newest = null;
+        terms.removeBefore(firstIndexKept);
         byte[] from = key(0);
         byte[] to = key(firstIndexKept);
-        return withDatabase("truncate", false, db -> {
+        boolean deleted = write("truncate", db -> {
             // If a crash undid this but not the next step, the log would have a gap.
             db.deleteRange(db.getDefaultColumnFamily(), settings.syncWrite(), from, to);
             db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(from, to), false);
             PrivateFiles.restrictTree(directory);
-            return true;
         });
+        return deleted && dropDamageBefore(firstIndexKept);
     }
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
         mark.lower(lastIndexKept);
         newest = null;
-        return withDatabase("truncate", false, db -> {
-            db.deleteRange(
-                    db.getDefaultColumnFamily(), settings.syncWrite(), key(lastIndexKept + 1), key(Long.MAX_VALUE));
-            return true;
-        });
+        terms.removeAfter(lastIndexKept);
+        unreadable.accumulateAndGet(lastIndexKept, Math::min);
+        return write(
+                "truncate",
+                db -> db.deleteRange(
+                        db.getDefaultColumnFamily(),
+                        settings.syncWrite(),
+                        key(lastIndexKept + 1),
+                        key(Long.MAX_VALUE)));
     }
 
     /** Deletes all entries, because they conflict with an installed snapshot that ends before {@code nextIndex}. */
@@ -269,17 +466,10 @@ public final class RocksLog implements LogStorage {
     public boolean clear() {
         newest = null;
         configurations.clear();
-        return withDatabase("reset", false, db -> {
-            db.deleteRange(db.getDefaultColumnFamily(), settings.syncWrite(), key(0), key(Long.MAX_VALUE));
-            return true;
-        });
-    }
-
-    private static byte[] key(long index) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
-    }
-
-    static long index(byte[] key) {
-        return ByteBuffer.wrap(key).getLong();
+        terms.removeAfter(0);
+        boolean deleted = write(
+                "reset",
+                db -> db.deleteRange(db.getDefaultColumnFamily(), settings.syncWrite(), key(0), key(Long.MAX_VALUE)));
+        return deleted && dropDamageBefore(Long.MAX_VALUE);
     }
 }

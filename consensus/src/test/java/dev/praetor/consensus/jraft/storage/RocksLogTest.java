@@ -36,7 +36,7 @@ class RocksLogTest {
             throw new AssertionError(message, cause);
         };
         RocksLog opened = new RocksLog(path, new MarkFile(path, fatal), fatal);
-        opened.open(LogContents.read(path));
+        opened.open(LogContents.read(path, Position.NONE));
         return opened;
     }
 

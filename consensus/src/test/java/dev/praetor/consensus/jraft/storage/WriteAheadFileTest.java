@@ -53,7 +53,7 @@ class WriteAheadFileTest {
             for (int number = 0; number < sizes.length; number++) {
                 byte[] value = new byte[sizes[number]];
                 random.nextBytes(value);
-                open.put(synced, new byte[] {(byte) number}, value);
+                open.put(synced, StoredEntries.key(number), value);
                 ends.add(Math.toIntExact(Files.size(log)));
             }
             almostFillBlock(open, synced, log);
@@ -67,12 +67,12 @@ class WriteAheadFileTest {
     private void almostFillBlock(RocksDB open, WriteOptions synced, Path log) throws RocksDBException, IOException {
         // Measure the overhead of a value of a few hundred bytes.
         int before = Math.toIntExact(Files.size(log));
-        open.put(synced, new byte[] {100}, new byte[300]);
+        open.put(synced, StoredEntries.key(100), new byte[300]);
         int overhead = Math.toIntExact(Files.size(log)) - before - 300;
         ends.add(before + overhead + 300);
         for (int number = 101; number < 104; number++) {
             int left = BLOCK - Math.toIntExact(Files.size(log)) % BLOCK;
-            open.put(synced, new byte[] {(byte) number}, new byte[Math.floorMod(left - overhead - 3, BLOCK)]);
+            open.put(synced, StoredEntries.key(number), new byte[Math.floorMod(left - overhead - 3, BLOCK)]);
             ends.add(Math.toIntExact(Files.size(log)));
         }
     }
@@ -87,7 +87,7 @@ class WriteAheadFileTest {
 
     private void check(byte[] content) throws IOException {
         Files.write(file, content);
-        WriteAheadFile.check(file.getParent());
+        WriteAheadLog.read(file.getParent(), Long.MAX_VALUE).tornAppends();
     }
 
     @Test
@@ -132,6 +132,20 @@ class WriteAheadFileTest {
         }
     }
 
+    @Test
+    void rejectsAnOverwrittenHeaderBeforeTheLastAppend() {
+        Random random = new Random(Seed.VALUE);
+        for (int number = 0; number < ends.size() - 2; number++) {
+            byte[] noise = new byte[20];
+            for (int round = 0; round < 5; round++) {
+                byte[] damaged = written.clone();
+                System.arraycopy(noise, 0, damaged, ends.get(number), noise.length);
+                assertThatThrownBy(() -> check(damaged)).hasMessageContaining("before other entries");
+                random.nextBytes(noise);
+            }
+        }
+    }
+
     private void assertRejected(int position, int flip) throws IOException {
         if (isPadding(position)) {
             return;
@@ -140,7 +154,7 @@ class WriteAheadFileTest {
         damaged[position] ^= (byte) flip;
         assertThatThrownBy(() -> check(damaged))
                 .as("byte %d of %d", position, damaged.length)
-                .isInstanceOf(WriteAheadFile.DamagedException.class)
+                .isInstanceOf(IOException.class)
                 .hasMessageMatching(
                         "checksum mismatch in " + file.getFileName() + " at byte \\d+, before other entries")
                 .satisfies(
