@@ -1,9 +1,12 @@
 package dev.praetor.consensus;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.recovery.StorageReport;
+import dev.praetor.model.recovery.VoterState;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -89,8 +92,43 @@ public interface Consensus extends AutoCloseable {
         return DiskHealth.IN_MEMORY;
     }
 
-    /** Limits a leadership transfer without a target to these voters. An empty list lifts the limit. */
-    default void preferSuccessors(List<String> ids) {}
+    /** Returns whether this member leads, and has for seconds committed none of its waiting entries. Does not block. */
+    default boolean isCommitStuck() {
+        return false;
+    }
+
+    /** Returns the report from which this member's {@link VoterState} follows. Does no I/O and takes no Raft lock. */
+    default StorageReport storageReport() {
+        StorageStatus files = storage();
+        return new StorageReport(
+                disk().isStalled(),
+                disk().pending().toMillis(),
+                files.phase() == StorageStatus.Phase.WAITING,
+                files.phase() == StorageStatus.Phase.CATCHING_UP,
+                files.damage(),
+                files.setAside().stream().map(Path::toString).toList(),
+                files.snapshotError(),
+                disk().isSlow(),
+                isCommitStuck());
+    }
+
+    /**
+     * Commits an entry that changes nothing, because an idle cluster does not notice a bad disk. Completes no sooner than
+     * a member whose disk is too slow reports that, and fails unless this member commits within the election timeout.
+     *
+     * @return an index that the log of every working member has reached; 0 for in-memory implementations
+     */
+    default Reply<Long> commitTrialEntry() {
+        return Reply.of(0L);
+    }
+
+    /**
+     * Passes on what autopilot knows about the other voters.
+     *
+     * @param preferred limits a leadership transfer without a target; an empty list lifts the limit
+     * @param impaired the voters that respond but are not {@linkplain VoterState working}
+     */
+    default void preferSuccessors(List<String> preferred, List<String> impaired) {}
 
     /**
      * Gives up this member's data, which differs from that of an agreeing majority. The member leaves Raft at once, and

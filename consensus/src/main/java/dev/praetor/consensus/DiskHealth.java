@@ -13,6 +13,11 @@ public interface DiskHealth {
         return Duration.ZERO;
     }
 
+    /** Returns whether a current or recent write has taken too long for this member to vote in time. */
+    default boolean isSlow() {
+        return false;
+    }
+
     /** Returns whether a write has taken so long that the disk counts as hung. */
     default boolean isStalled() {
         return false;

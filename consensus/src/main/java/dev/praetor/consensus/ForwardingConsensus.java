@@ -1,6 +1,7 @@
 package dev.praetor.consensus;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
@@ -79,8 +80,23 @@ public abstract class ForwardingConsensus implements Consensus {
     }
 
     @Override
-    public void preferSuccessors(List<String> ids) {
-        raft.preferSuccessors(ids);
+    public StorageReport storageReport() {
+        return raft.storageReport();
+    }
+
+    @Override
+    public boolean isCommitStuck() {
+        return raft.isCommitStuck();
+    }
+
+    @Override
+    public Reply<Long> commitTrialEntry() {
+        return raft.commitTrialEntry();
+    }
+
+    @Override
+    public void preferSuccessors(List<String> preferred, List<String> impaired) {
+        raft.preferSuccessors(preferred, impaired);
     }
 
     @Override

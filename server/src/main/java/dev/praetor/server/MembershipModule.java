@@ -3,6 +3,7 @@ package dev.praetor.server;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.server.cleanup.CleanupModule;
 import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.endpoint.operator.OperatorModule;
 import dev.praetor.server.leader.MemberReconciler;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -14,7 +15,8 @@ import dev.praetor.server.restart.RestartWindows;
 import dev.praetor.server.settings.ServerSettings;
 
 /** Cluster membership: bootstrapping Raft, and reconciling gossip members with the catalog and Raft. */
-record MembershipModule(CleanupModule cleanup, RestartWindows restarts) implements ServerModule {
+record MembershipModule(OperatorModule operator, CleanupModule cleanup, RestartWindows restarts)
+        implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
@@ -26,6 +28,7 @@ record MembershipModule(CleanupModule cleanup, RestartWindows restarts) implemen
                         context.datacenter(),
                         settings.nodeId(),
                         context.consensus(),
+                        operator.steps(),
                         context.members(),
                         context.pools().lan(),
                         tools.serverRule(),

@@ -93,7 +93,7 @@ final class ServerModules {
                 heartbeats,
                 cleanup,
                 new RestartModule(restarts),
-                new MembershipModule(cleanup, restarts),
+                new MembershipModule(operator, cleanup, restarts),
                 (registry, context) -> context.replication().forEachLeaderTask(registry::leaderTask),
                 backups,
                 new CaModule(),

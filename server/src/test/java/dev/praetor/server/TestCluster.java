@@ -10,6 +10,7 @@ import dev.praetor.consensus.Member;
 import dev.praetor.consensus.Submission;
 import dev.praetor.consensus.local.LocalCluster;
 import dev.praetor.consensus.local.LocalConsensus;
+import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
@@ -23,7 +24,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -56,6 +59,12 @@ public final class TestCluster implements AutoCloseable {
 
     /** The reason of each member that has requested a repair, by ID. An in-memory member keeps running. */
     public final Map<String, String> repairs = new HashMap<>();
+
+    /** What members report about their disks, by ID. It has no effect on the in-memory log. */
+    public final Map<String, StorageReport> storage = new ConcurrentHashMap<>();
+
+    /** Runs when the leader commits a trial entry, and returns its index. */
+    public Supplier<Reply<Long>> trialEntry = () -> Reply.of(0L);
 
     private final Map<String, StateMachine> machines = new HashMap<>();
     private final Map<String, List<Runnable>> delayed = new HashMap<>();
@@ -145,6 +154,16 @@ public final class TestCluster implements AutoCloseable {
     Consensus startRaft(String id, StateMachine machine, CommitListener listener) {
         machines.put(id, machine);
         return new ForwardingConsensus(LocalConsensus.start(id, consensus, machine, listener, applyExecutor(id))) {
+            @Override
+            public StorageReport storageReport() {
+                return storage.getOrDefault(id, super.storageReport());
+            }
+
+            @Override
+            public Reply<Long> commitTrialEntry() {
+                return trialEntry.get();
+            }
+
             @Override
             public void repair(String reason) {
                 repairs.put(id, reason);

@@ -45,6 +45,7 @@ import dev.praetor.consensus.jraft.storage.MeasuredVotes;
 import dev.praetor.consensus.jraft.storage.MetaFile;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RocksLog;
+import dev.praetor.consensus.jraft.storage.SyncSpeed;
 import dev.praetor.consensus.jraft.storage.WatchedListener;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.state.StateSnapshot;
@@ -98,6 +99,8 @@ public final class JRaftConsensus implements Consensus {
     private final Proposer proposer;
     private final StallMonitor stalls;
     private final DiskWatch disk;
+    private final CommitWatch commits = new CommitWatch();
+    private final TrialEntry trial;
 
     private volatile List<String> bootstrapVoters;
     private volatile Duration electionTimeout;
@@ -118,7 +121,13 @@ public final class JRaftConsensus implements Consensus {
         events = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("raft-events").factory());
         feed = new LeadershipFeed(events);
-        disk = new DiskWatch(settings.directory(), feed, fatal);
+        // Hung file operations may occupy every carrier of virtual threads.
+        SyncSpeed speed = new SyncSpeed(
+                settings.directory(),
+                this::electionTimeout,
+                System::nanoTime,
+                task -> Thread.ofPlatform().daemon().name("sync-test").start(task));
+        disk = new DiskWatch(settings.directory(), speed, feed, fatal);
         machine = new RaftStateMachine(
                 id,
                 state,
@@ -180,6 +189,7 @@ public final class JRaftConsensus implements Consensus {
         cluster.connect(this::bootstrapVoters, voters -> events.execute(() -> applyBootstrap(voters)));
         registration = transport.serve(id, cluster, contact);
         proposer = new Proposer(node, registration.dataExecutor(), options.followers());
+        trial = new TrialEntry(new UnlockedNode(node), proposer::append, timers, this::electionTimeout);
         boolean initialised = node.init(options);
         String cause = machine.started();
         if (!initialised || cause != null) {
@@ -236,6 +246,7 @@ public final class JRaftConsensus implements Consensus {
     private void tick(long nowNanos) {
         generation.tick(nowNanos);
         disk.tick(nowNanos);
+        commits.tick(nowNanos, new UnlockedNode(node).firstUncommitted());
         if (disk.isBypassed()) {
             proposer.abandonAll();
         }
@@ -274,8 +285,18 @@ public final class JRaftConsensus implements Consensus {
     }
 
     @Override
-    public void preferSuccessors(List<String> ids) {
-        transfer.prefer(ids);
+    public boolean isCommitStuck() {
+        return commits.isStuck();
+    }
+
+    @Override
+    public Reply<Long> commitTrialEntry() {
+        return asLeader(trial::commit);
+    }
+
+    @Override
+    public void preferSuccessors(List<String> preferred, List<String> impaired) {
+        transfer.prefer(preferred, impaired);
     }
 
     @Override
@@ -440,7 +461,7 @@ public final class JRaftConsensus implements Consensus {
         return asLeader(() -> membership.remove(id));
     }
 
-    private Reply<Void> asLeader(Supplier<Reply<Void>> action) {
+    private <T> Reply<T> asLeader(Supplier<Reply<T>> action) {
         return closed || isDeposed() || !feed.latest().leading() ? Statuses.notLeader() : action.get();
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.StepDown;
 import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
@@ -151,6 +152,10 @@ final class JRaftRecovery implements QuorumRecovery {
         generation.begin(decision);
         cluster.advance(decision.cluster());
         transport.disconnectAll();
+        if (node.isLeader()) {
+            // A leader may be stuck in a membership change, during which JRaft does not reset the peers.
+            StepDown.now(node, "recovering from lost quorum");
+        }
         LOG.atWarn()
                 .addKeyValue("generation", ClusterIds.generation(decision.cluster()))
                 .addKeyValue("leader", decision.leader())

@@ -1,8 +1,11 @@
 package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.core.UnlockedNode;
 import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -13,6 +16,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.LeadershipFeed;
 import dev.praetor.consensus.jraft.rpc.Peers;
+import dev.praetor.model.recovery.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -35,6 +39,7 @@ final class LeadershipTransfer {
     private final Timers timers;
     private final Supplier<Duration> electionTimeout;
     private volatile List<String> preferred = List.of();
+    private volatile List<String> impaired = List.of();
 
     LeadershipTransfer(NodeImpl node, LeadershipFeed feed, Timers timers, Supplier<Duration> electionTimeout) {
         this.node = node;
@@ -49,8 +54,23 @@ final class LeadershipTransfer {
         return reply;
     }
 
-    void prefer(List<String> ids) {
-        preferred = List.copyOf(ids);
+    void prefer(List<String> preferredIds, List<String> impairedIds) {
+        preferred = List.copyOf(preferredIds);
+        impaired = List.copyOf(impairedIds);
+    }
+
+    /** Returns the working voters among some that respond, or none unless they could elect a leader by themselves. */
+    List<String> successorsAmong(List<String> responding) {
+        List<String> working =
+                responding.stream().filter(id -> !impaired.contains(id)).toList();
+        ConfigurationEntry entry = new UnlockedNode(node).configuration();
+        return new Quorum(voterIds(entry.getConf()), voterIds(entry.getOldConf())).isMetBy(working)
+                ? working
+                : List.of();
+    }
+
+    private static List<String> voterIds(Configuration configuration) {
+        return configuration.getPeers().stream().map(Peers::memberId).toList();
     }
 
     /** JRaft chooses by log position alone, which does not reveal a stalled disk or a repair. */

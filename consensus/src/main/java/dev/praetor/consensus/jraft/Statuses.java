@@ -22,7 +22,7 @@ final class Statuses {
 
     private Statuses() {}
 
-    static Reply<Void> notLeader() {
+    static <T> Reply<T> notLeader() {
         return Reply.failed(new NotLeaderException(NOT_LEADER));
     }
 

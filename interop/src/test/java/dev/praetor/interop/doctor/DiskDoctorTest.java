@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class DiskDoctorTest {
     private static final long HANG = -1;
+    private static final long SLOW_MICROS = 1_000_000;
 
     private final List<Node> servers = new ArrayList<>();
     private final Map<Node, TestAgent> processes = new HashMap<>();
@@ -73,11 +74,18 @@ final class DiskDoctorTest {
     }
 
     @Test
-    @Cures({Problem.DISK_STALLED, Problem.DATA_DAMAGED, Problem.DATA_SET_ASIDE, Problem.RAFT_SNAPSHOT_FAILING})
+    @Cures({
+        Problem.DISK_STALLED,
+        Problem.LEADER_CANNOT_COMMIT,
+        Problem.DATA_DAMAGED,
+        Problem.DATA_SET_ASIDE,
+        Problem.RAFT_SNAPSHOT_FAILING
+    })
     void diskFaultsAreReportedAndSurvived() throws IOException {
         oneDiskHangs(leader());
         oneDiskHangs(after(leader()));
         allDisksHang();
+        allDisksAreSlow();
         damagedLog(after(leader()));
         failingSnapshots(after(leader()));
     }
@@ -123,12 +131,36 @@ final class DiskDoctorTest {
                         .finds(Problem.DISK_STALLED, "s1, s2, s3")
                         .message())
                 .containsPattern("stalled for ([7-9]|\\d\\d+) s"));
+        Fix stuck = leader.doctor().finds(Problem.LEADER_CANNOT_COMMIT, "Bring back s1, s2, s3");
         assertThat(process(leader).log().substring(logged)).doesNotContain("transferring leadership");
         assertThat(get(after(leader), "/v1/kv/key?raw&stale").body()).isEqualTo("second");
         for (Node server : servers) {
             delaySyncs(server, 0);
         }
         write.join();
+        stuck.clears();
+        awaitTolerance(leader, 1);
+    }
+
+    /** The followers have finished their write by the time the leader stalls, but could not elect a successor. */
+    private void allDisksAreSlow() throws IOException {
+        Node leader = leader();
+        int logged = process(leader).log().length();
+        for (Node server : servers) {
+            delaySyncs(server, server.equals(leader) ? HANG : SLOW_MICROS);
+        }
+        leader.doctor().prepare("kv", "put", "key", "slow");
+        eventually(() -> assertThat(leader.doctor()
+                        .finds(Problem.DISK_STALLED, "Check the disk")
+                        .message())
+                .containsPattern("stalled for ([6-9]|\\d\\d+) s"));
+        assertThat(process(leader).log().substring(logged)).doesNotContain("transferring leadership");
+
+        // No further write tells the followers that their disks have recovered.
+        delaySyncs(after(leader), 0);
+        delaySyncs(after(after(leader)), 0);
+        eventually(() -> assertThat(leader()).isNotSameAs(leader));
+        delaySyncs(leader, 0);
         awaitTolerance(leader, 1);
     }
 

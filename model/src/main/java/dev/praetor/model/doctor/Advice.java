@@ -43,10 +43,7 @@ public record Advice(Situation situation) {
             case DISK_STALLED ->
                 "Check the disk and the kernel log on " + names
                         + ". A server resumes when its disk does; start it if it has exited";
-            case DATA_DAMAGED ->
-                "Start the other servers, so that " + names
-                        + " can copy their data. If they are gone for good, see"
-                        + " docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from";
+            case DATA_DAMAGED -> enableRepair(names);
             case DATA_SET_ASIDE ->
                 "Check the disk of " + names
                         + ". Once the repair is complete, delete the directories consensus/damaged-* in data_dir";
@@ -86,13 +83,7 @@ public record Advice(Situation situation) {
             case NOT_JOINED ->
                 "Start the missing servers, and check that this one can reach an address in retry_join. In a new"
                         + " manual setup, also check bootstrap_expect";
-            case QUORUM_LOST ->
-                situation.is(Fact.IN_MEMORY)
-                        ? "Start " + names
-                        : "Keep the surviving servers' data directories, and start " + names
-                                + ". If one is already running, check its server port (8300) and certificate, because a"
-                                + " recovery would split the cluster. If they are gone for good, run: praetor operator"
-                                + " raft recover";
+            case QUORUM_LOST -> restoreQuorum(names);
             case RECOVERY_BLOCKED ->
                 subjects.isEmpty()
                         ? "Keep the servers' data directories, and see"
@@ -101,6 +92,12 @@ public record Advice(Situation situation) {
                                 + ". If that is impossible, see"
                                 + " docs/operate/failures/lost-quorum.md#errors-and-automation";
             case NO_LEADER -> "Wait for the election. If it does not end, read the servers' logs";
+            case LEADER_CANNOT_COMMIT ->
+                subjects.isEmpty()
+                        ? "Check the servers' disks, and that large packets get through on their server port (8300)"
+                        : "Bring back " + names
+                                + ": start a stopped server, check a stalled disk, and give a repair the"
+                                + " space to finish. If that is impossible, see docs/operate/failures/lost-quorum.md";
             case SERVERS_NOT_CHECKED ->
                 situation.consulIsInCharge()
                         ? "Check Consul's servers with: praetor operator autopilot state. To replace them, see"
@@ -227,6 +224,29 @@ public record Advice(Situation situation) {
                 write("Remove embedded = false from these servers, and give the snapshot_agent block a destination"
                         + " outside data_dir that all of them can write to. Then run on each: praetor reload");
         };
+    }
+
+    private String enableRepair(String damaged) {
+        String page = "docs/operate/failures/damaged-files.md#when-there-is-no-quorum-to-repair-from";
+        if (situation.has(Problem.VOTERS_DOWN) || situation.has(Problem.NOT_JOINED)) {
+            return "Start the other servers, so that " + damaged
+                    + " can copy their data. If they are gone for good, see " + page;
+        }
+        return "The repair of " + damaged
+                + " starts once the healthy servers have a leader. If they are too few to elect one, see " + page;
+    }
+
+    private String restoreQuorum(String lost) {
+        if (lost.isEmpty()) {
+            return "Too few voters have intact data. Keep the servers' data directories, and run on a healthy server:"
+                    + " praetor operator raft recover";
+        }
+        return situation.is(Fact.IN_MEMORY)
+                ? "Start " + lost
+                : "Keep the surviving servers' data directories, and start " + lost
+                        + ". If one is already running, check its server port (8300) and certificate, because a"
+                        + " recovery would split the cluster. If they are gone for good, run: praetor operator"
+                        + " raft recover";
     }
 
     /** Guards a fix that writes to the cluster. */

@@ -21,11 +21,13 @@ public enum Problem {
     NO_SERVER_KNOWN("leader", "fail"),
     SERVERS_UNREACHABLE("leader", "fail"),
     NOT_JOINED("leader", "fail"),
-    /** The lost servers. */
+    /** The lost servers, or none if all respond and too many are damaged. */
     QUORUM_LOST("leader", "fail"),
     /** The lost servers, or none if the cluster has gone on without this server. */
     RECOVERY_BLOCKED("leader", "fail"),
     NO_LEADER("leader", "fail"),
+    /** The voters that store no entries, or none if the others are a quorum. */
+    LEADER_CANNOT_COMMIT("leader", "fail"),
     REPLICAS_DISPUTED("replicas", "fail"),
     /** The servers. */
     REPLICA_DIFFERS("replicas", "fail"),

@@ -25,6 +25,10 @@ public record RaftPosition(
         List<String> nonVoters,
         String leader,
         @Nullable RecoveryDecision recovery) {
+    public Quorum quorum() {
+        return new Quorum(voters, oldVoters);
+    }
+
     /** Returns the IDs of all servers in the configuration, sorted. */
     public List<String> peers() {
         return Stream.of(voters, oldVoters, nonVoters)

@@ -12,6 +12,8 @@ import java.util.List;
  * @param damage the reason for the repair
  * @param setAside the directories that hold files from before a repair
  * @param snapshotError why its last Raft snapshot failed; empty if it succeeded
+ * @param slow whether its disk is too slow for an election; false before 0.7.0
+ * @param commitStuck whether it leads and cannot commit its entries; false before 0.7.0
  */
 @GoStruct("StorageReport")
 public record StorageReport(
@@ -21,9 +23,10 @@ public record StorageReport(
         boolean catchingUp,
         String damage,
         List<String> setAside,
-        String snapshotError) {
-    /** Returns whether the server can vote and acknowledge writes. */
-    public boolean isUsable() {
-        return !stalled && !waiting && !catchingUp;
+        String snapshotError,
+        boolean slow,
+        boolean commitStuck) {
+    public boolean isRepairing() {
+        return waiting || catchingUp;
     }
 }

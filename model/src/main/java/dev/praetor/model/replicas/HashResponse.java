@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param hashes by table name; null until all are computed
  * @param error why it will have no hashes; empty if it has them or still may
  * @param concluded whether it has collected the other servers' hashes
+ * @param slow whether its disk is too slow for an election
  */
 @GoStruct("ReplicaHashResponse")
 public record HashResponse(
@@ -26,9 +27,10 @@ public record HashResponse(
         boolean reached,
         @Nullable Map<String, String> hashes,
         String error,
-        boolean concluded) {
+        boolean concluded,
+        boolean slow) {
     /** Returns a substitute response for a server that sent none. */
     public static HashResponse failed(String id, String error) {
-        return new HashResponse(id, "", "", false, false, null, error, false);
+        return new HashResponse(id, "", "", false, false, null, error, false, false);
     }
 }

@@ -18,7 +18,7 @@ import dev.praetor.model.operator.RaftCluster;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
-import dev.praetor.server.leader.PeerRemoval;
+import dev.praetor.server.leader.SafeSteps;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.modules.MessageType;
@@ -55,7 +55,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
     private final FailedServers failedServers;
     private final AutopilotConfig initialConfig;
     private final LeaderWrites writes;
-    private final PeerRemoval peers;
+    private final SafeSteps steps;
     private final Clock clock;
     private final Timers timers;
     private final Executor executor;
@@ -97,6 +97,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
             Consensus consensus,
             ServerDirectory directory,
             StatsSource source,
+            SafeSteps steps,
             FailedServers failedServers,
             AutopilotConfig initialConfig,
             Clock clock,
@@ -110,7 +111,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
         this.failedServers = failedServers;
         this.initialConfig = initialConfig;
         this.writes = new LeaderWrites(consensus);
-        this.peers = new PeerRemoval(consensus, self);
+        this.steps = steps;
         this.clock = clock;
         this.timers = timers;
         this.executor = executor;
@@ -306,7 +307,8 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
                 poller.unresponsive());
         AutopilotOverview current = assessment.evaluate(overview, now());
         overview = current;
-        consensus.preferSuccessors(AutopilotDecisions.successors(current, self));
+        consensus.preferSuccessors(
+                AutopilotDecisions.successors(current, self), AutopilotDecisions.impaired(current, self));
         listeners.forEach(listener -> Tasks.run("autopilot_listener", () -> listener.accept(current)));
         poller.retain(overview.servers().keySet());
     }
@@ -332,10 +334,13 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
                 .addKeyValue("name", server.name())
                 .addKeyValue("address", server.address())
                 .log("Attempting removal of failed server node");
-        if (server.status() == MemberStatus.FAILED) {
-            failedServers.remove(server.name());
-        }
-        peers.remove(server.id(), _ -> {});
+        // Gossip stops reconnecting to a member that has left, so that must wait for the check too.
+        Runnable markLeft = () -> {
+            if (server.status() == MemberStatus.FAILED) {
+                failedServers.remove(server.name());
+            }
+        };
+        steps.remove(server.id(), markLeft, _ -> {});
     }
 
     private void apply(VoterPolicy.Change change) {
@@ -355,7 +360,7 @@ public final class Autopilot implements LeaderTask, AutoCloseable {
             return consensus.addMember(new Member(server.id(), server.address(), true));
         }
         // A leader leaves its own demotion to its successor.
-        return isSelf(server.id()) ? consensus.transferLeadership("") : consensus.demoteMember(server.id());
+        return isSelf(server.id()) ? steps.handOver() : steps.demote(server.id());
     }
 
     private void onChangeDone(VoterPolicy.Change change, Outcome<Void> outcome) {

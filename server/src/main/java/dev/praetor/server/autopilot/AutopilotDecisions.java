@@ -2,11 +2,14 @@ package dev.praetor.server.autopilot;
 
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.operator.AutopilotConfig;
+import dev.praetor.model.recovery.Quorum;
+import dev.praetor.model.recovery.VoterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Decides which servers the leader promotes or removes. Pure. */
 final class AutopilotDecisions {
@@ -37,17 +40,16 @@ final class AutopilotDecisions {
     }
 
     /**
-     * Returns the servers to remove because they are dead or unknown to gossip. The remaining voters always form a
-     * majority of the current voters and never drop below the minimum quorum. Non-voters are always removed. A voter that
-     * has not left gets time to restart; otherwise the cluster would report healthy while an operator waits for that
+     * Returns the servers to remove because they are dead or unknown to gossip. A voter is removed only if the
+     * working voters are a quorum without it, and never below the minimum quorum. Non-voters are always removed. A voter
+     * that has not left gets time to restart; otherwise the cluster would report healthy while an operator waits for that
      * server, and the next restart would stop all writes.
      */
     static List<KnownServer> removals(AutopilotOverview overview, AutopilotConfig config, String self, Instant now) {
         if (!config.cleanupDeadServers()) {
             return List.of();
         }
-        int voters = overview.voters().size();
-        int budget = (voters - 1) / 2;
+        Quorum quorum = Quorum.of(overview.voters());
         List<KnownServer> removals = new ArrayList<>();
         List<AutopilotOverview.Server> dead = overview.servers().values().stream()
                 .filter(server -> !server.role().equals("none") && isGone(server.known()))
@@ -57,27 +59,40 @@ final class AutopilotDecisions {
                 .toList();
         for (AutopilotOverview.Server server : dead) {
             if (server.isVoter()) {
-                if (budget == 0 || Long.compareUnsigned(voters - 1L, config.minQuorum()) < 0) {
+                if (!quorum.isMetWithout(server.known().id(), overview.working())
+                        || Long.compareUnsigned(quorum.voters().size() - 1L, config.minQuorum()) < 0) {
                     continue;
                 }
-                budget--;
-                voters--;
+                quorum = quorum.without(server.known().id());
             }
             removals.add(server.known());
         }
         return removals;
     }
 
-    /** Returns the other healthy voters if some voter cannot follow a leader. Otherwise Raft may choose any voter. */
+    /** Returns the other healthy, working voters if some voter is impaired. Otherwise Raft may choose any voter. */
     static List<String> successors(AutopilotOverview overview, String self) {
-        List<AutopilotOverview.Server> others = overview.servers().values().stream()
+        return impaired(overview, self).isEmpty()
+                ? List.of()
+                : otherVoters(
+                        overview,
+                        self,
+                        server -> server.healthy() && server.state().isWorking());
+    }
+
+    /** Returns the other voters that respond but are not working, which Raft cannot see. */
+    static List<String> impaired(AutopilotOverview overview, String self) {
+        return otherVoters(
+                overview,
+                self,
+                server -> server.state() != VoterState.SILENT && !server.state().isWorking());
+    }
+
+    private static List<String> otherVoters(
+            AutopilotOverview overview, String self, Predicate<AutopilotOverview.Server> condition) {
+        return overview.servers().values().stream()
                 .filter(server -> server.isVoter() && !server.known().id().equals(self))
-                .toList();
-        if (others.stream().noneMatch(server -> server.stats().lastContact().isNegative())) {
-            return List.of();
-        }
-        return others.stream()
-                .filter(AutopilotOverview.Server::healthy)
+                .filter(condition)
                 .map(server -> server.known().id())
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.praetor.server.autopilot;
 
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.recovery.VoterState;
 import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
@@ -26,6 +27,14 @@ public record AutopilotOverview(
 
     /** The state before the first poll. */
     public static final AutopilotOverview NONE = new AutopilotOverview(false, 0, new TreeMap<>(), "", List.of(), null);
+
+    /** Returns the IDs of the working servers. */
+    List<String> working() {
+        return servers.values().stream()
+                .filter(server -> server.state().isWorking())
+                .map(server -> server.known().id())
+                .toList();
+    }
 
     /** Returns whether any server that may vote is in a redundancy zone. */
     boolean hasZones() {
@@ -65,6 +74,7 @@ public record AutopilotOverview(
             KnownServer known,
             String role,
             ServerStats stats,
+            VoterState state,
             List<String> missingFeatures,
             boolean healthy,
             Instant stableSince) {

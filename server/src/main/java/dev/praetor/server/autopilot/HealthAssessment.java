@@ -3,6 +3,8 @@ package dev.praetor.server.autopilot;
 import dev.praetor.consensus.Member;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.operator.AutopilotConfig;
+import dev.praetor.model.recovery.Quorum;
+import dev.praetor.model.recovery.VoterState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -59,20 +61,19 @@ record HealthAssessment(
             KnownServer unknown = KnownServer.unknownToGossip(member.id(), member.address(), reaped);
             servers.put(member.id(), assess(unknown, member, previous, now));
         }
-        long voters = servers.values().stream()
-                .filter(AutopilotOverview.Server::isVoter)
-                .count();
-        long healthyVoters = servers.values().stream()
-                .filter(server -> server.isVoter() && server.healthy())
-                .count();
+        List<String> voters = voters(servers);
+        List<String> healthyIds = servers.values().stream()
+                .filter(AutopilotOverview.Server::healthy)
+                .map(server -> server.known().id())
+                .toList();
         boolean healthy = !servers.isEmpty() && servers.values().stream().allMatch(AutopilotOverview.Server::healthy);
         Instant since = previous.since();
         return new AutopilotOverview(
                 healthy,
-                (int) Math.max(0, healthyVoters - (voters / 2 + 1)),
+                Math.max(0, Quorum.of(voters).tolerance(healthyIds)),
                 servers,
                 leader,
-                voters(servers),
+                voters,
                 since == null ? now : since);
     }
 
@@ -80,10 +81,12 @@ record HealthAssessment(
             KnownServer server, @Nullable Member member, AutopilotOverview previous, Instant now) {
         ServerStats reported = stats.getOrDefault(server.id(), ServerStats.UNKNOWN);
         List<String> missing = missingFeatures.getOrDefault(server.id(), List.of());
-        boolean healthy = missing.isEmpty() && isHealthy(server, reported);
+        VoterState state = responds(server) ? VoterState.of(reported.toWire()) : VoterState.SILENT;
+        boolean healthy = missing.isEmpty() && state.storesEntries() && keepsUp(reported);
         AutopilotOverview.Server before = previous.servers().get(server.id());
         Instant since = before != null && before.healthy() == healthy ? before.stableSince() : now;
-        return new AutopilotOverview.Server(server, role(server.id(), member), reported, missing, healthy, since);
+        return new AutopilotOverview.Server(
+                server, role(server.id(), member), reported, state, missing, healthy, since);
     }
 
     private String role(String id, @Nullable Member member) {
@@ -96,12 +99,12 @@ record HealthAssessment(
         return member.voter() ? "voter" : "non-voter";
     }
 
-    private boolean isHealthy(KnownServer server, ServerStats reported) {
-        return server.status() == MemberStatus.ALIVE
-                && !server.inOtherCluster()
-                && !unresponsive.contains(server.id())
-                && !reported.lastContact().isNegative()
-                && reported.lastContact().minus(heartbeat).compareTo(config.lastContactThreshold()) <= 0
+    private boolean responds(KnownServer server) {
+        return server.status() == MemberStatus.ALIVE && !server.inOtherCluster() && !unresponsive.contains(server.id());
+    }
+
+    private boolean keepsUp(ServerStats reported) {
+        return reported.lastContact().minus(heartbeat).compareTo(config.lastContactThreshold()) <= 0
                 && reported.lastTerm() >= newest.lastTerm()
                 && isCaughtUp(reported.lastIndex());
     }

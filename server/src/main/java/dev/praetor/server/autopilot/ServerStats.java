@@ -3,7 +3,9 @@ package dev.praetor.server.autopilot;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.consensus.RaftStats;
+import dev.praetor.model.operator.RaftStats;
+import dev.praetor.model.recovery.StorageReport;
+import dev.praetor.model.recovery.VoterState;
 import java.time.Duration;
 
 /**
@@ -12,40 +14,47 @@ import java.time.Duration;
  * @param lastContact time since it last heard from the leader; negative if it never has
  * @param lastTerm the term of its last entry
  * @param lastIndex the index of its last entry
+ * @param slow whether its disk is too slow for an election
  */
-public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
+public record ServerStats(Duration lastContact, long lastTerm, long lastIndex, boolean slow) {
 
     private static final Duration NEVER_CONTACT = Duration.ofNanos(-1);
 
     /** The stats of a server that has not responded yet. */
-    static final ServerStats UNKNOWN = new ServerStats(NEVER_CONTACT, 0, 0);
-
-    private static final String NEVER = "never";
+    static final ServerStats UNKNOWN = new ServerStats(NEVER_CONTACT, 0, 0, false);
 
     /**
-     * Returns this server's stats. With a stalled disk or damaged files, it reports no contact with a leader, which the
-     * autopilot of every release takes as unhealthy.
+     * Returns this server's stats. If it stores no entries, or leads and cannot commit, it reports no contact with a
+     * leader, which the autopilot of every release takes as unhealthy.
      */
     public static ServerStats of(Consensus consensus) {
-        RaftStats stats = consensus.stats();
-        if (consensus.disk().isStalled() || !consensus.storage().isIntact()) {
-            return new ServerStats(NEVER_CONTACT, stats.lastLogTerm(), stats.lastLogIndex());
+        return of(
+                consensus.stats(),
+                consensus.storageReport(),
+                consensus.leadership().leading());
+    }
+
+    static ServerStats of(dev.praetor.consensus.RaftStats stats, StorageReport storage, boolean leading) {
+        VoterState state = VoterState.of(storage);
+        if (!state.storesEntries() || storage.commitStuck()) {
+            return new ServerStats(NEVER_CONTACT, stats.lastLogTerm(), stats.lastLogIndex(), false);
         }
-        boolean leading = consensus.leadership().leading();
         Duration contact = Duration.ofMillis(Math.max(0, stats.lastContactMillis()));
         return new ServerStats(
                 leading ? Duration.ZERO : stats.lastContactMillis() < 0 ? NEVER_CONTACT : contact,
                 stats.lastLogTerm(),
-                stats.lastLogIndex());
+                stats.lastLogIndex(),
+                state == VoterState.SLOW);
     }
 
     /** Converts the stats reported by another server. */
-    static ServerStats of(dev.praetor.model.operator.RaftStats reported) {
-        return new ServerStats(parseLastContact(reported.lastContact()), reported.lastTerm(), reported.lastIndex());
+    static ServerStats of(RaftStats reported) {
+        return new ServerStats(
+                parseLastContact(reported.lastContact()), reported.lastTerm(), reported.lastIndex(), reported.isSlow());
     }
 
     private static Duration parseLastContact(String text) {
-        if (text.equals(NEVER)) {
+        if (text.equals(RaftStats.NEVER)) {
             return NEVER_CONTACT;
         }
         try {
@@ -56,8 +65,8 @@ public record ServerStats(Duration lastContact, long lastTerm, long lastIndex) {
     }
 
     /** Converts to the wire format. */
-    public dev.praetor.model.operator.RaftStats toWire() {
-        String contact = lastContact.isNegative() ? NEVER : GoDuration.format(lastContact);
-        return new dev.praetor.model.operator.RaftStats(contact.equals("0s") ? "0" : contact, lastTerm, lastIndex);
+    public RaftStats toWire() {
+        String contact = lastContact.isNegative() ? RaftStats.NEVER : GoDuration.format(lastContact);
+        return new RaftStats(contact.equals("0s") ? "0" : contact, lastTerm, lastIndex, slow ? RaftStats.SLOW : "");
     }
 }

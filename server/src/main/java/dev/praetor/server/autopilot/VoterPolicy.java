@@ -1,6 +1,7 @@
 package dev.praetor.server.autopilot;
 
 import dev.praetor.model.operator.AutopilotConfig;
+import dev.praetor.model.recovery.Quorum;
 import dev.praetor.server.autopilot.AutopilotOverview.Server;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,7 +131,9 @@ final class VoterPolicy {
     private @Nullable Change demoteOneOf(Stream<Server> surplus) {
         List<Server> voters = peers.stream().filter(Server::isVoter).toList();
         boolean allHealthy = voters.stream().allMatch(Server::healthy);
-        return surplus.filter(server -> voters.size() > 1 && (allHealthy || !server.healthy()))
+        return surplus.filter(server -> allHealthy || !server.healthy())
+                .filter(server -> Quorum.of(overview.voters())
+                        .allowsRemovalOf(server.known().id(), overview.working()))
                 .max(PREFERENCE)
                 .map(server -> new Change(server.known(), false))
                 .orElse(null);

@@ -2,6 +2,7 @@ package dev.praetor.server.join;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.gossip.MemberStatus;
+import dev.praetor.model.recovery.Quorum;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.table.Names;
 import java.util.List;
@@ -21,12 +22,11 @@ public record QuorumGuard(ServerContext context) {
         if (voters.stream().noneMatch(voter -> Names.same(voter, node))) {
             return null;
         }
-        long others = context.pools().lan().members().stream()
-                .filter(member -> member.status() == MemberStatus.ALIVE
-                        && voters.contains(member.name())
-                        && !Names.same(member.name(), node))
-                .count();
-        return others > voters.size() / 2
+        List<String> others = context.pools().lan().members().stream()
+                .filter(member -> member.status() == MemberStatus.ALIVE && !Names.same(member.name(), node))
+                .map(member -> member.name())
+                .toList();
+        return Quorum.of(voters).isMetBy(others)
                 ? null
                 : "the quorum depends on server " + GoQuote.quote(node)
                         + "; first remove it with: praetor operator raft remove-peer";

@@ -36,6 +36,7 @@ final class GossipIsolation {
     private static final int MAX_PAUSE_SECONDS = 60;
 
     private final Consensus consensus;
+    private final SafeSteps steps;
     private final Pool lan;
     private final Timers timers;
     private final Executor executor;
@@ -43,8 +44,9 @@ final class GossipIsolation {
     private boolean isolated;
     private long seconds;
 
-    GossipIsolation(Consensus consensus, Pool lan, Timers timers, Executor executor) {
+    GossipIsolation(Consensus consensus, SafeSteps steps, Pool lan, Timers timers, Executor executor) {
         this.consensus = consensus;
+        this.steps = steps;
         this.lan = lan;
         this.timers = timers;
         this.executor = executor;
@@ -84,7 +86,7 @@ final class GossipIsolation {
 
     private void handOver() {
         LOG.warn("transferring leadership, because this server is cut off from gossip");
-        consensus.transferLeadership("").whenDone(outcome -> {
+        steps.handOver().whenDone(outcome -> {
             if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
                 LOG.atWarn().addKeyValue("error", cause.getMessage()).log("failed to transfer leadership");
             }

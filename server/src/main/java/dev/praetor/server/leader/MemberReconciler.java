@@ -111,6 +111,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             String datacenter,
             String self,
             Consensus consensus,
+            SafeSteps steps,
             Membership members,
             Pool lan,
             ServerRule rule,
@@ -125,7 +126,8 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         this.datacenter = datacenter;
         this.consensus = consensus;
         this.members = members;
-        this.peers = new RaftPeers(self, consensus, lan, rule);
+        this.peers = new RaftPeers(
+                self, consensus, steps, lan, rule, task -> timers.schedule(RETRY_DELAY, () -> executor.execute(task)));
         this.agentlessReserved = agentlessReserved;
         this.keptByCleanup = keptByCleanup;
         this.restarting = restarting;
@@ -135,7 +137,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         this.timers = timers;
         this.executor = executor;
         this.interval = interval;
-        this.isolation = new GossipIsolation(consensus, lan, timers, executor);
+        this.isolation = new GossipIsolation(consensus, steps, lan, timers, executor);
     }
 
     @Override
@@ -536,10 +538,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             deregister(name, reason, done);
             return;
         }
-        peers.onLeave(
-                id,
-                removed -> executor.execute(
-                        () -> deregister(name, reason, deregistered -> done.accept(removed && deregistered))));
+        peers.onLeave(id, () -> executor.execute(() -> deregister(name, reason, done)));
     }
 
     private void deregister(String name, String reason, Consumer<Boolean> done) {

@@ -13,6 +13,9 @@ import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.members.ServerRule;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.table.Names;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,23 +33,29 @@ final class RaftPeers {
     private final Consensus consensus;
     private final Pool lan;
     private final ServerRule rule;
-    private final PeerRemoval removal;
+    private final SafeSteps steps;
+    private final Executor retries;
+
+    /** The peers for which a retry of the removal is scheduled. */
+    private final Set<String> postponed = ConcurrentHashMap.newKeySet();
 
     /**
      * @param self this server's node ID
      * @param rule decides which servers may be Raft peers
+     * @param retries runs a task on the leader's executor after a delay
      */
-    RaftPeers(String self, Consensus consensus, Pool lan, ServerRule rule) {
+    RaftPeers(String self, Consensus consensus, SafeSteps steps, Pool lan, ServerRule rule, Executor retries) {
         this.self = self;
         this.consensus = consensus;
         this.lan = lan;
         this.rule = rule;
-        this.removal = new PeerRemoval(consensus, self);
+        this.steps = steps;
+        this.retries = retries;
     }
 
     /** Returns whether a member's node ID is in the Raft configuration, whatever role it advertises. */
     boolean contains(dev.praetor.gossip.Member member) {
-        return removal.isMember(member.tag("id"));
+        return steps.isMember(member.tag("id"));
     }
 
     /**
@@ -66,10 +75,7 @@ final class RaftPeers {
      * @param done called on any thread with true when finished, or false if the caller should retry
      */
     void onJoin(ServerMember server, Consumer<Boolean> done) {
-        if (server.id().isEmpty()
-                || server.id().equals(self)
-                || rule.ignores(server)
-                || removal.isMember(server.id())) {
+        if (server.id().isEmpty() || server.id().equals(self) || rule.ignores(server) || steps.isMember(server.id())) {
             done.accept(true);
             return;
         }
@@ -87,13 +93,8 @@ final class RaftPeers {
         }
         String replaced = predecessorOf(server);
         if (!replaced.isEmpty()) {
-            removal.remove(replaced, removed -> {
-                if (removed) {
-                    add(server, done);
-                } else {
-                    done.accept(false);
-                }
-            });
+            // If the predecessor must stay for now, the new server is needed all the more.
+            remove(replaced, () -> add(server, done));
             return;
         }
         add(server, done);
@@ -168,13 +169,32 @@ final class RaftPeers {
     /**
      * Removes a server that left if it is still a peer, unless it has returned under another name. This server never
      * removes itself.
+     *
+     * @param attempted called on any thread after the first attempt
      */
-    void onLeave(String id, Consumer<Boolean> done) {
-        if (removal.isMember(id) && isLiveServer(id)) {
-            done.accept(true);
+    void onLeave(String id, Runnable attempted) {
+        if (steps.isMember(id) && isLiveServer(id)) {
+            attempted.run();
             return;
         }
-        removal.remove(id, done);
+        remove(id, attempted);
+    }
+
+    /** Retries by ID, because gossip and the catalog may forget the server before it can be removed. */
+    private void remove(String id, Runnable attempted) {
+        steps.remove(id, () -> {}, removed -> {
+            if (!removed && postponed.add(id)) {
+                retries.execute(() -> retry(id));
+            }
+            attempted.run();
+        });
+    }
+
+    private void retry(String id) {
+        postponed.remove(id);
+        if (consensus.leadership().leading()) {
+            onLeave(id, () -> {});
+        }
     }
 
     private boolean isLiveServer(String id) {

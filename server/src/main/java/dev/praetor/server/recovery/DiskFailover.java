@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Raft cannot do this itself. A stalled leader still sends heartbeats, so there is no election. A stalled follower
  * cannot store a new term, so it never learns of a new leader, and its Raft threads hang. This class therefore polls the
- * other servers over RPC. If they form a {@link WorkingQuorum}, a leader hands over to one of them, requests go to their
+ * other servers over RPC. If they form a working quorum, a leader hands over to one of them, requests go to their
  * leader, and the server eventually exits. Otherwise it only waits, so a stall on all servers moves and stops nothing.
  *
  * <p>Each check schedules the next when it ends, so the mutable state has one owner at a time.
@@ -82,24 +82,24 @@ final class DiskFailover {
         others.remove(self);
         try {
             StatusSurvey survey = servers.survey(others, SURVEY_TIMEOUT, _ -> false);
-            act(WorkingQuorum.of(self, servers.position(), survey.statuses()));
+            act(StallPlan.of(self, servers.position(), consensus.disk().pending(), survey.statuses()));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void act(WorkingQuorum quorum) {
+    private void act(StallPlan plan) {
         DiskHealth disk = consensus.disk();
         if (closed || !disk.isStalled()) {
             return;
         }
-        disk.bypass(quorum.leader());
-        if (consensus.leadership().leading() && !quorum.voters().isEmpty() && !transferring.getAndSet(true)) {
+        disk.bypass(plan.leader());
+        if (consensus.leadership().leading() && !plan.successors().isEmpty() && !transferring.getAndSet(true)) {
             ServerStatus successor =
-                    quorum.voters().get(transfers++ % quorum.voters().size());
+                    plan.successors().get(transfers++ % plan.successors().size());
             Thread.ofPlatform().daemon().name("disk-handover").start(() -> handOver(successor));
         }
-        if (!quorum.isProven()) {
+        if (!plan.mayExit()) {
             neededAt = disk.pending();
         } else if (disk.pending().minus(neededAt).compareTo(EXIT_AFTER) >= 0) {
             disk.giveUp();

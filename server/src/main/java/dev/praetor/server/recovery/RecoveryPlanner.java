@@ -8,6 +8,7 @@ import dev.praetor.model.recovery.RecoveryPlan;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.recovery.Survivor;
+import dev.praetor.model.recovery.VoterState;
 import dev.praetor.protocol.RpcException;
 import java.util.Comparator;
 import java.util.List;
@@ -55,16 +56,20 @@ final class RecoveryPlanner {
         }
         RaftPosition newest = intact.getFirst().raft();
         Set<String> responding = survey.responding(cluster);
-        // A damaged server cannot elect a leader, although it can support one that it already follows.
-        Set<String> voting = new TreeSet<>(responding);
-        survey.statuses().stream()
-                .filter(status -> isDamaged(status) && status.raft().leader().isEmpty())
-                .forEach(status -> voting.remove(status.id()));
+        // A recovery can lose writes, so it is no remedy for servers that are merely slow.
+        Set<String> voting = survey.responding(cluster, VoterState::storesEntries);
         requireLostQuorum(newest, voting, names);
         // The newest configuration may be uncommitted, so an older one may still elect a leader.
         intact.stream()
                 .filter(RecoveryPlanner::isVoter)
                 .forEach(status -> requireLostQuorum(status.raft(), supporters(status, intact, voting), names));
+        for (ServerStatus status : intact) {
+            // It could not store the decision, and may have writes that the other survivors lack.
+            if (!voting.contains(status.id())) {
+                throw conflict("the disk of server " + status.node()
+                        + " has stalled; wait until it recovers, or stop that server to give it up");
+            }
+        }
         for (String id : newest.peers()) {
             if (survey.outdated().contains(id)) {
                 throw conflict("server " + names.apply(id)
@@ -122,7 +127,7 @@ final class RecoveryPlanner {
 
     private static boolean isDamaged(ServerStatus status) {
         StorageReport storage = status.storage();
-        return storage != null && (storage.waiting() || storage.catchingUp());
+        return storage != null && storage.isRepairing();
     }
 
     private static boolean isVoter(ServerStatus status) {
@@ -130,8 +135,7 @@ final class RecoveryPlanner {
     }
 
     private static void requireLostQuorum(RaftPosition position, Set<String> responding, UnaryOperator<String> names) {
-        if (isMajority(position.voters(), responding)
-                && (position.oldVoters().isEmpty() || isMajority(position.oldVoters(), responding))) {
+        if (position.quorum().isMetBy(responding)) {
             List<String> up = position.voters().stream()
                     .filter(responding::contains)
                     .map(names)
@@ -140,10 +144,6 @@ final class RecoveryPlanner {
             throw conflict("quorum is not lost; " + up.size() + " of "
                     + position.voters().size() + " voters respond (" + String.join(", ", up) + ")");
         }
-    }
-
-    private static boolean isMajority(List<String> voters, Set<String> responding) {
-        return voters.stream().filter(responding::contains).count() > voters.size() / 2;
     }
 
     static RpcException conflict(String reason) {

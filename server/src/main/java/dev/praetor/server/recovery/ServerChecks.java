@@ -10,6 +10,7 @@ import dev.praetor.model.recovery.LostServer;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryPlan;
 import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.model.recovery.VoterState;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,12 +60,13 @@ record ServerChecks(
         // A follower remembers a leader that has just stopped, and a leader takes a moment to notice its loss of
         // quorum.
         if (responding.contains(local.leader()) && tolerance() >= 0) {
-            return Observation.ok("leader", "The leader is " + names.apply(local.leader()));
+            return commits();
         }
         if (local.voters().isEmpty()) {
             return Problem.NOT_JOINED.observed("There is no leader: this server has not joined a cluster");
         }
-        String lost = "There is no leader: quorum is lost" + (tolerance() < 0 ? "; " + describeVoters() : "");
+        String lost = "There is no leader: quorum is lost"
+                + (tolerance(VoterState::storesEntries) < 0 ? "; " + describeVoters() : "");
         if (superseded) {
             return Problem.RECOVERY_BLOCKED.observed(
                     lost + ". Gossip reports that the cluster was recovered without this server");
@@ -76,37 +79,75 @@ record ServerChecks(
         } catch (RpcException conflict) {
             return tolerance() < 0
                     ? Problem.RECOVERY_BLOCKED.observed(lost + ". " + conflict.getMessage(), silentVoters())
-                    : Problem.NO_LEADER.observed("There is no leader, although a majority of the voters responds");
+                    : Problem.NO_LEADER.observed(
+                            "There is no leader, although a majority of the voters responds" + describeImpaired());
         }
+    }
+
+    /** A leader stays in office on heartbeats alone, which even a server that stores nothing acknowledges. */
+    private Observation commits() {
+        String leader = names.apply(local.leader());
+        String failure = "The leader " + leader + " cannot commit writes: ";
+        if (tolerance(VoterState::storesEntries) < 0) {
+            return Problem.LEADER_CANNOT_COMMIT.observed(
+                    failure + describeVoters(),
+                    Stream.concat(silentVoters().stream(), votersIn(VoterState.FAILING).stream())
+                            .sorted()
+                            .toList());
+        }
+        boolean stuck = survey.statuses().stream()
+                .filter(status -> status.id().equals(local.leader()))
+                .map(ServerStatus::storage)
+                .anyMatch(storage -> storage != null && storage.commitStuck());
+        return stuck
+                ? Problem.LEADER_CANNOT_COMMIT.observed(failure + "its entries reach no quorum; " + describeVoters())
+                : Observation.ok("leader", "The leader is " + leader);
+    }
+
+    /** Includes the previous voters during a membership change, which still needs them. */
+    private List<String> voters() {
+        return Stream.concat(local.voters().stream(), local.oldVoters().stream())
+                .distinct()
+                .toList();
     }
 
     private List<String> silentVoters() {
         Set<String> responding = survey.responding(local.cluster());
-        return local.voters().stream()
+        return voters().stream()
                 .filter(id -> !responding.contains(id))
                 .map(names)
                 .sorted()
                 .toList();
     }
 
-    /** Returns how many more voters can fail; negative if quorum is lost. */
+    /** Returns how many more voters can stop responding; negative if too few respond. */
     private int tolerance() {
-        int voters = local.voters().size();
-        return voters - silentVoters().size() - (voters / 2 + 1);
+        return tolerance(_ -> true);
+    }
+
+    private int tolerance(Predicate<VoterState> counted) {
+        return local.quorum().tolerance(survey.responding(local.cluster(), counted));
     }
 
     private String describeVoters() {
         List<String> silent = silentVoters();
-        int voters = local.voters().size();
+        int voters = voters().size();
         return (voters - silent.size()) + " of " + voters + " voters respond"
-                + (silent.isEmpty() ? "" : " (not " + String.join(", ", silent) + ")");
+                + (silent.isEmpty() ? "" : " (not " + String.join(", ", silent) + ")") + describeImpaired();
     }
 
-    private List<String> unusableVoters() {
+    private String describeImpaired() {
+        List<String> failing = votersIn(VoterState.FAILING);
+        List<String> slow = votersIn(VoterState.SLOW);
+        return (failing.isEmpty() ? "" : ", but " + String.join(", ", failing) + " cannot store writes")
+                + (slow.isEmpty()
+                        ? ""
+                        : "; disk syncs on " + String.join(", ", slow) + " are too slow for an election");
+    }
+
+    private List<String> votersIn(VoterState state) {
         return survey.statuses().stream()
-                .filter(status -> local.voters().contains(status.id())
-                        && status.storage() != null
-                        && !status.storage().isUsable())
+                .filter(status -> voters().contains(status.id()) && VoterState.of(status.storage()) == state)
                 .map(ServerStatus::node)
                 .sorted()
                 .toList();
@@ -115,16 +156,11 @@ record ServerChecks(
     private @Nullable Observation quorum() {
         List<String> silent = silentVoters();
         String state = describeVoters();
-        int tolerance = tolerance();
-        List<String> unusable = unusableVoters();
-        if (!unusable.isEmpty()) {
-            state += ", but " + String.join(", ", unusable) + " cannot store writes";
-            tolerance -= unusable.size();
-        }
+        int tolerance = tolerance(VoterState::storesEntries);
         if (tolerance > 0) {
             return Observation.ok("quorum", state + "; " + tolerance + " more can fail");
         }
-        if (silent.isEmpty() && !unusable.isEmpty()) {
+        if (silent.isEmpty() && !votersIn(VoterState.FAILING).isEmpty()) {
             // The disk check reports this, with the fix.
             return null;
         }

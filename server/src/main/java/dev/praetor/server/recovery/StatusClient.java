@@ -4,17 +4,14 @@ import dev.praetor.base.Build;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
-import dev.praetor.consensus.DiskHealth;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.consensus.RaftStats;
-import dev.praetor.consensus.StorageStatus;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.doctor.DiskUsage;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
-import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RecoveryMethods;
@@ -26,7 +23,6 @@ import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.settings.ServerSettings;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,20 +85,7 @@ final class StatusClient {
                 context.consensus().electionTimeout().toMillis(),
                 backups.readiness(),
                 context.consensus().stats().appliedIndex(),
-                storage());
-    }
-
-    private StorageReport storage() {
-        DiskHealth disk = context.consensus().disk();
-        StorageStatus files = context.consensus().storage();
-        return new StorageReport(
-                disk.isStalled(),
-                disk.pending().toMillis(),
-                files.phase() == StorageStatus.Phase.WAITING,
-                files.phase() == StorageStatus.Phase.CATCHING_UP,
-                files.damage(),
-                files.setAside().stream().map(Path::toString).toList(),
-                files.snapshotError());
+                context.consensus().storageReport());
     }
 
     RaftPosition position() {

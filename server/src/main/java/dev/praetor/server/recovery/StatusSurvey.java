@@ -1,10 +1,12 @@
 package dev.praetor.server.recovery;
 
 import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.model.recovery.VoterState;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The responses of several servers to one round of status requests.
@@ -31,6 +33,15 @@ record StatusSurvey(List<Report> reports, Set<String> outdated, Map<String, Stri
                 .filter(status -> status.raft().cluster().isEmpty()
                         || status.raft().cluster().equals(cluster))
                 .forEach(status -> ids.add(status.id()));
+        return ids;
+    }
+
+    /** Returns the IDs of the responding servers, except those whose reported state does not meet a condition. */
+    Set<String> responding(String cluster, Predicate<VoterState> condition) {
+        Set<String> ids = responding(cluster);
+        statuses().stream()
+                .filter(status -> !condition.test(VoterState.of(status.storage())))
+                .forEach(status -> ids.remove(status.id()));
         return ids;
     }
 }

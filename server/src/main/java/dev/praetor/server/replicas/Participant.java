@@ -4,6 +4,8 @@ import dev.praetor.base.Build;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.recovery.StorageReport;
+import dev.praetor.model.recovery.VoterState;
 import dev.praetor.model.replicas.HashResponse;
 import dev.praetor.model.replicas.ReplicaResult;
 import dev.praetor.server.module.ServerContext;
@@ -41,21 +43,22 @@ final class Participant {
     HashResponse respond(String checkpoint) {
         String id = context.settings().nodeId();
         Consensus consensus = context.consensus();
-        if (!consensus.storage().isIntact()) {
-            return HashResponse.failed(id, "it is being repaired");
+        StorageReport storage = consensus.storageReport();
+        VoterState state = VoterState.of(storage);
+        if (!state.storesEntries()) {
+            return HashResponse.failed(id, storage.isRepairing() ? "it is being repaired" : "its disk has stalled");
         }
-        if (consensus.disk().isStalled()) {
-            return HashResponse.failed(id, "its disk has stalled");
-        }
+        boolean slow = state == VoterState.SLOW;
         String version = Build.current().label();
         boolean ready =
                 !repair.isPending() && (consensus.leadership().leaderId().equals(id) || consensus.hasCaughtUp());
         HashJob job = checkpoints.find(checkpoint);
         if (job == null) {
-            return new HashResponse(id, version, incarnation, ready, false, null, "", false);
+            return new HashResponse(id, version, incarnation, ready, false, null, "", false, slow);
         }
         join(job);
-        return new HashResponse(id, version, incarnation, ready, true, job.hashes(), job.error(), job.isConcluded());
+        return new HashResponse(
+                id, version, incarnation, ready, true, job.hashes(), job.error(), job.isConcluded(), slow);
     }
 
     /** Starts to hash and to collect hashes. Idempotent. */

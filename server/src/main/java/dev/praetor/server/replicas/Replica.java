@@ -1,5 +1,6 @@
 package dev.praetor.server.replicas;
 
+import dev.praetor.model.recovery.VoterState;
 import dev.praetor.model.replicas.HashResponse;
 import java.util.Map;
 import java.util.Objects;
@@ -9,6 +10,10 @@ import java.util.stream.Stream;
 record Replica(String node, boolean voter, HashResponse response) {
     String id() {
         return response.id();
+    }
+
+    boolean isWorking() {
+        return VoterState.of(response.ready(), response.slow()).isWorking();
     }
 
     boolean isComparableTo(Replica other) {

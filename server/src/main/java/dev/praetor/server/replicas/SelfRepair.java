@@ -106,10 +106,10 @@ final class SelfRepair {
             giveUp(
                     allowed
                             ? "the leader is not one of the agreeing servers"
-                            : "the agreeing servers are no longer a quorum");
+                            : "the agreeing servers are no longer a working quorum");
         } else if (allowed && leader.equals(self)) {
             Replica successor = verdict.majority().stream()
-                    .filter(voter -> voter.response().ready())
+                    .filter(Replica::isWorking)
                     .findFirst()
                     .orElseThrow();
             consensus.transferLeadership(successor.id()).whenDone(_ -> confirmSoon(attempt));

@@ -1,5 +1,6 @@
 package dev.praetor.server.replicas;
 
+import dev.praetor.model.recovery.Quorum;
 import dev.praetor.model.replicas.HashResponse;
 import dev.praetor.model.replicas.ReplicaReport;
 import dev.praetor.model.replicas.ReplicaResult;
@@ -11,15 +12,15 @@ import java.util.stream.Stream;
 /** Decides which servers differ, from the responses of all members for one checkpoint. Pure. */
 final class Verdict {
     private final List<Replica> replicas;
-    private final int quorum;
+    private final Quorum quorum;
     private final List<Replica> majority;
 
     Verdict(List<Replica> replicas) {
         this.replicas = List.copyOf(replicas);
         List<Replica> voters = replicas.stream().filter(Replica::voter).toList();
-        quorum = voters.size() / 2 + 1;
+        quorum = Quorum.of(ids(voters.stream()));
         majority = voters.stream()
-                .filter(voter -> voters.stream().filter(voter::agreesWith).count() >= quorum)
+                .filter(voter -> quorum.isMetBy(ids(voters.stream().filter(voter::agreesWith))))
                 .toList();
     }
 
@@ -53,10 +54,14 @@ final class Verdict {
                 .map(this::judge);
     }
 
-    /** Returns whether a server differs from the majority, and a quorum of that majority is ready to go on without it. */
+    /** Returns whether a server differs from the majority, and the working voters of that majority are a quorum. */
     boolean allowsRepairOf(String id) {
         return result(id).filter(result -> result.is(ReplicaResult.DIFFERS)).isPresent()
-                && majority.stream().filter(voter -> voter.response().ready()).count() >= quorum;
+                && quorum.isMetWithout(id, ids(majority.stream().filter(Replica::isWorking)));
+    }
+
+    private static List<String> ids(Stream<Replica> replicas) {
+        return replicas.map(Replica::id).toList();
     }
 
     private ReplicaResult judge(Replica replica) {

@@ -24,7 +24,7 @@
  * <ul>
  *   <li>Only hashes of the same checkpoint and build are compared. A missing hash is never a difference.
  *   <li>No request carries a hash or a verdict. A server acts only on responses from the peers that it called.
- *   <li>A server leaves only if the agreeing voters, which stay, are a quorum.
+ *   <li>A server leaves only if the voters that agree and are working are a quorum.
  *   <li>A server holds at most one old state, for a bounded time.
  * </ul>
  *

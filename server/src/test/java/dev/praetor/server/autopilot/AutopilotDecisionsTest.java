@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class AutopilotDecisionsTest {
 
     private static final Instant START = Instant.ofEpochSecond(1_000_000);
-    private static final ServerStats NEWEST = new ServerStats(Duration.ZERO, 5, 1_000);
+    private static final ServerStats NEWEST = new ServerStats(Duration.ZERO, 5, 1_000, false);
 
     private final List<KnownServer> known = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
@@ -32,7 +32,7 @@ class AutopilotDecisionsTest {
     private void server(String id, boolean voter, MemberStatus status) {
         members.add(new Member(id, "10.0.0." + id + ":8300", voter));
         known(id, status);
-        stats.put(id, new ServerStats(Duration.ofMillis(20), 5, 990));
+        stats.put(id, new ServerStats(Duration.ofMillis(20), 5, 990, false));
     }
 
     private void known(String id, MemberStatus status) {
@@ -82,16 +82,16 @@ class AutopilotDecisionsTest {
     void failedLateOrLaggingServerIsUnhealthy() {
         voters(5);
         status("2", MemberStatus.FAILED);
-        stats.put("3", new ServerStats(Duration.ofMillis(201), 5, 1_000));
-        stats.put("4", new ServerStats(Duration.ZERO, 5, 749));
-        stats.put("5", new ServerStats(Duration.ZERO, 4, 1_000));
+        stats.put("3", new ServerStats(Duration.ofMillis(201), 5, 1_000, false));
+        stats.put("4", new ServerStats(Duration.ZERO, 5, 749, false));
+        stats.put("5", new ServerStats(Duration.ZERO, 4, 1_000, false));
         AutopilotOverview overview = assess();
         assertThat(overview.healthy()).isFalse();
         assertThat(overview.failureTolerance()).isZero();
         assertThat(overview.servers().values().stream().filter(AutopilotOverview.Server::healthy))
                 .extracting(server -> server.known().id())
                 .containsExactly("1");
-        stats.put("4", new ServerStats(Duration.ZERO, 6, 750));
+        stats.put("4", new ServerStats(Duration.ZERO, 6, 750, false));
         assertThat(assess().servers().get("4").healthy()).isTrue();
     }
 
@@ -128,9 +128,9 @@ class AutopilotDecisionsTest {
     void lastContactExcludesHeartbeatInterval() {
         voters(2);
         heartbeat = Duration.ofMillis(250);
-        stats.put("2", new ServerStats(Duration.ofMillis(450), 5, 1_000));
+        stats.put("2", new ServerStats(Duration.ofMillis(450), 5, 1_000, false));
         assertThat(assess().healthy()).isTrue();
-        stats.put("2", new ServerStats(Duration.ofMillis(451), 5, 1_000));
+        stats.put("2", new ServerStats(Duration.ofMillis(451), 5, 1_000, false));
         assertThat(assess().healthy()).isFalse();
     }
 
@@ -140,7 +140,7 @@ class AutopilotDecisionsTest {
         AutopilotOverview first = assess();
         AutopilotOverview second = assess(first, START.plusSeconds(2));
         assertThat(second.servers().get("2").stableSince()).isEqualTo(START);
-        stats.put("2", new ServerStats(Duration.ofSeconds(1), 5, 1_000));
+        stats.put("2", new ServerStats(Duration.ofSeconds(1), 5, 1_000, false));
         AutopilotOverview third = assess(second, START.plusSeconds(4));
         assertThat(third.servers().get("2").stableSince()).isEqualTo(START.plusSeconds(4));
         assertThat(third.since()).isEqualTo(START);
@@ -184,7 +184,7 @@ class AutopilotDecisionsTest {
     void neverPromotesUnhealthyServer() {
         voters(3);
         server("4", false, MemberStatus.ALIVE);
-        stats.put("4", new ServerStats(Duration.ZERO, 5, 10));
+        stats.put("4", new ServerStats(Duration.ZERO, 5, 10, false));
         assertThat(AutopilotDecisions.promotions(assess(), config, START.plusSeconds(600)))
                 .isEmpty();
     }
@@ -208,7 +208,18 @@ class AutopilotDecisionsTest {
         status("3", MemberStatus.LEFT);
         assertThat(removals()).containsExactly("2", "3");
         status("4", MemberStatus.FAILED);
-        assertThat(removals()).hasSize(2);
+        assertThat(removals()).isEmpty();
+    }
+
+    @Test
+    void slowVoterIsHealthyButNeitherRelievesAFailedOneNorSucceedsTheLeader() {
+        voters(3);
+        stats.put("2", new ServerStats(Duration.ZERO, 5, 1_000, true));
+        assertThat(assess().healthy()).isTrue();
+        assertThat(AutopilotDecisions.impaired(assess(), "1")).containsExactly("2");
+        assertThat(AutopilotDecisions.successors(assess(), "1")).containsExactly("3");
+        status("3", MemberStatus.FAILED);
+        assertThat(removals()).isEmpty();
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the policy against a simulated cluster that applies each change at once. */
 class VoterPolicyTest {
-    private static final ServerStats CURRENT = new ServerStats(Duration.ZERO, 1, 1);
+    private static final ServerStats CURRENT = new ServerStats(Duration.ZERO, 1, 1, false);
 
     private final Map<String, KnownServer> servers = new TreeMap<>();
     private final Set<String> voters = new TreeSet<>();

@@ -9,9 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.LostServer;
 import dev.praetor.model.recovery.RecoveryPlan;
-import dev.praetor.model.recovery.StorageReport;
 import dev.praetor.model.recovery.Survivor;
-import java.util.List;
+import dev.praetor.server.StorageReports;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -58,11 +57,27 @@ class RecoveryPlannerTest {
 
     @Test
     void aDamagedServerSurvivesButNeitherVotesNorLeads() {
-        survey.add("a", position(2, 9, "abc", "", ""), new StorageReport(false, 0, false, true, "", List.of(), ""))
+        survey.add("a", position(2, 9, "abc", "", ""), StorageReports.CATCHING_UP)
                 .add("b", position(1, 5, "abc", "", ""));
 
         assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("b", "a");
         assertThat(plan().lost()).extracting(LostServer::id).containsExactly("c");
+    }
+
+    @Test
+    void aServerInARepairIsNoQuorumWithTheLeaderThatItFollows() {
+        survey.add("a", following("b", CLUSTER, "ab"), StorageReports.CATCHING_UP)
+                .add("b", following("b", CLUSTER, "ab"));
+        assertThat(plan().survivors()).extracting(Survivor::id).containsExactly("b", "a");
+        assertThat(plan().lost()).isEmpty();
+    }
+
+    @Test
+    void givesUpNeitherAStalledServerNorASlowQuorum() {
+        survey.add("a", following("", CLUSTER, "abc")).add("b", following("", CLUSTER, "abc"), StorageReports.STALLED);
+        assertConflict("the disk of server b has stalled");
+        survey.add("c", following("", CLUSTER, "abc"), StorageReports.SLOW);
+        assertConflict("quorum is not lost");
     }
 
     @Test

@@ -7,16 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.model.backup.BackupReadiness;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupStatus;
+import dev.praetor.model.doctor.Advice;
 import dev.praetor.model.doctor.Finding;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
+import dev.praetor.model.doctor.Situation;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
+import dev.praetor.server.StorageReports;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ServerChecksTest {
@@ -52,6 +56,40 @@ class ServerChecksTest {
         assertThat(List.of(level("leader"), level("quorum"))).containsExactly("ok", "warn");
         survey.add("c", POSITION);
         assertThat(List.of(level("leader"), level("quorum"))).containsExactly("ok", "ok");
+    }
+
+    @Test
+    void failsUntilAQuorumStoresTheLeadersEntries() {
+        survey.add("b", POSITION, StorageReports.CATCHING_UP);
+        assertThat(observe(POSITION, false).getFirst())
+                .isEqualTo(Problem.LEADER_CANNOT_COMMIT.observed(
+                        "The leader a cannot commit writes: 2 of 3 voters respond (not c), but b cannot store writes",
+                        "b",
+                        "c"));
+        survey.add("c", POSITION, StorageReports.SLOW);
+        assertThat(level("leader")).isEqualTo("ok");
+    }
+
+    @Test
+    void failsIfTheCommitIndexIsStuckAlthoughEveryDiskWorks() {
+        survey.add("b", POSITION, StorageReports.COMMIT_STUCK).add("c", POSITION);
+        assertThat(observe(following("b", CLUSTER, "abc"), false).getFirst().problem())
+                .isEqualTo(Problem.LEADER_CANNOT_COMMIT);
+    }
+
+    @Test
+    void doesNotSayToStartServersThatAreRunning() {
+        RaftPosition leaderless = following("", CLUSTER, "ab");
+        survey.reports.clear();
+        survey.add("a", leaderless).add("b", leaderless, StorageReports.WAITING);
+        List<Observation> all = new ArrayList<>(StorageCheck.of(survey.build().statuses()));
+        all.addAll(observe(leaderless, false));
+        assertThat(new Advice(Situation.of(Set.of(Situation.Fact.SERVER), all, List.of())).findings(all))
+                .filteredOn(finding -> finding.level().equals("fail"))
+                .extracting(Finding::fix)
+                .satisfiesExactly(
+                        disk -> assertThat(disk).startsWith("The repair of b starts once"),
+                        leader -> assertThat(leader).doesNotContain("start").endsWith("praetor operator raft recover"));
     }
 
     @Test

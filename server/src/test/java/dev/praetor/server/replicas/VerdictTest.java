@@ -24,7 +24,8 @@ class VerdictTest {
             Map<String, String> hashes = damage < 0
                     ? null
                     : Map.of("checks", release + "/" + (damage & 1), "kvs", release + "/" + (damage & 2));
-            return new Replica(id, voter, new HashResponse(id, "v" + release, id, ready, true, hashes, "", true));
+            return new Replica(
+                    id, voter, new HashResponse(id, "v" + release, id, ready, true, hashes, "", true, false));
         }
     }
 

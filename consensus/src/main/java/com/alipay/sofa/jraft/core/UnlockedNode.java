@@ -14,6 +14,7 @@ public record UnlockedNode(NodeImpl node) {
     private static final VarHandle CONFIGURATION;
     private static final VarHandle LOG_MANAGER;
     private static final VarHandle CALLER;
+    private static final VarHandle BALLOTS;
 
     static {
         try {
@@ -21,6 +22,7 @@ public record UnlockedNode(NodeImpl node) {
             CONFIGURATION = lookup.findVarHandle(NodeImpl.class, "conf", ConfigurationEntry.class);
             LOG_MANAGER = lookup.findVarHandle(NodeImpl.class, "logManager", LogManager.class);
             CALLER = lookup.findVarHandle(NodeImpl.class, "fsmCaller", FSMCaller.class);
+            BALLOTS = lookup.findVarHandle(NodeImpl.class, "ballotBox", BallotBox.class);
         } catch (ReflectiveOperationException cause) {
             throw new LinkageError("unsupported JRaft version", cause);
         }
@@ -44,6 +46,21 @@ public record UnlockedNode(NodeImpl node) {
         long applied = caller.getLastAppliedIndex();
         long committed = caller.getLastCommittedIndex();
         return new Positions(log().getLastLogIndex(), committed, applied);
+    }
+
+    /** Returns the commit index of a started node. Unlike {@link #positions}, it does not trail a busy apply thread. */
+    public long commitIndex() {
+        return ((BallotBox) BALLOTS.get(node)).getLastCommittedIndex();
+    }
+
+    /** Returns the first entry that a leader has yet to commit, or 0 if there is none or the node does not lead. */
+    public long firstUncommitted() {
+        State state = node.getNodeState();
+        if (state != State.STATE_LEADER && state != State.STATE_TRANSFERRING) {
+            return 0;
+        }
+        long next = commitIndex() + 1;
+        return next <= log().getLastLogIndex() ? next : 0;
     }
 
     /** Returns the log, including the entries that are not on disk yet. */

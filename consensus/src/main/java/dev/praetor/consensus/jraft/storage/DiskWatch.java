@@ -32,6 +32,7 @@ public final class DiskWatch implements DiskHealth {
     private static final Duration MAX_STEP = Duration.ofMillis(500);
 
     private final Path directory;
+    private final SyncSpeed speed;
     private final LeadershipFeed feed;
     private final FatalErrorHandler fatal;
     private final Set<Write> writes = ConcurrentHashMap.newKeySet();
@@ -61,8 +62,9 @@ public final class DiskWatch implements DiskHealth {
         }
     }
 
-    public DiskWatch(Path directory, LeadershipFeed feed, FatalErrorHandler fatal) {
+    public DiskWatch(Path directory, SyncSpeed speed, LeadershipFeed feed, FatalErrorHandler fatal) {
         this.directory = directory;
+        this.speed = speed;
         this.feed = feed;
         this.fatal = fatal;
     }
@@ -76,7 +78,7 @@ public final class DiskWatch implements DiskHealth {
     /** Runs a synced write on the calling thread. */
     <T> T sync(String operation, Supplier<T> write) {
         try (Write _ = begin(operation, SYNC_LIMIT)) {
-            return write.get();
+            return speed.measure(write);
         }
     }
 
@@ -88,6 +90,7 @@ public final class DiskWatch implements DiskHealth {
 
     /** Call several times a second. */
     public synchronized void tick(long nowNanos) {
+        speed.retest();
         long step = Math.clamp(nowNanos - lastTickNanos, 0, MAX_STEP.toNanos());
         lastTickNanos = nowNanos;
         Duration oldest = Duration.ZERO;
@@ -118,6 +121,11 @@ public final class DiskWatch implements DiskHealth {
     @Override
     public Duration pending() {
         return pending;
+    }
+
+    @Override
+    public boolean isSlow() {
+        return speed.isSlow();
     }
 
     @Override

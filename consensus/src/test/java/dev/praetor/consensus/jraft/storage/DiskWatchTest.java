@@ -9,12 +9,29 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DiskWatchTest {
     private final LeadershipFeed feed = new LeadershipFeed(Runnable::run);
     private final List<String> fatal = new ArrayList<>();
-    private final DiskWatch disk = new DiskWatch(Path.of("data"), feed, (message, _) -> fatal.add(message));
+    private final List<Runnable> retests = new ArrayList<>();
+    private final DiskWatch disk;
+    private final Path directory;
     private long now;
+
+    DiskWatchTest(@TempDir Path directory) {
+        this.directory = directory;
+        SyncSpeed speed = new SyncSpeed(directory, () -> Duration.ofMillis(1500), () -> now, retests::add);
+        disk = new DiskWatch(Path.of("data"), speed, feed, (message, _) -> fatal.add(message));
+    }
+
+    /** Returns whether the disk counted as slow just before the write ended. */
+    private boolean sync(long millis) {
+        return disk.sync("append", () -> {
+            tick(1, millis);
+            return disk.isSlow();
+        });
+    }
 
     private void tick(int times, long millis) {
         for (int i = 0; i < times; i++) {
@@ -32,6 +49,31 @@ class DiskWatchTest {
                 assertThat(disk.isStalled()).isFalse();
             }
         }
+    }
+
+    @Test
+    void aDiskIsSlowIfFourSyncsWouldOutlastAnElection() {
+        assertThat(sync(374)).isFalse();
+        tick(10, 100);
+        assertThat(sync(375)).isTrue();
+        sync(1);
+        sync(1);
+        assertThat(disk.isSlow()).as("between two writes").isTrue();
+        sync(1);
+        assertThat(disk.isSlow()).isFalse();
+        assertThat(retests).isEmpty();
+    }
+
+    @Test
+    void anIdleDiskStaysSlowUntilItIsMeasuredAgain() {
+        sync(3000);
+        for (int i = 0; i < 3; i++) {
+            tick(1, 3_600_000);
+            assertThat(disk.isSlow()).isTrue();
+            retests.removeFirst().run();
+        }
+        assertThat(disk.isSlow()).isFalse();
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

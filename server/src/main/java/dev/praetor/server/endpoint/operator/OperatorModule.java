@@ -2,14 +2,18 @@ package dev.praetor.server.endpoint.operator;
 
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.cluster.ForceLeave;
+import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.StatusMethods;
 import dev.praetor.server.autopilot.Autopilot;
 import dev.praetor.server.autopilot.ServerDirectory;
 import dev.praetor.server.autopilot.StatsSource;
 import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.leader.SafeSteps;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +21,19 @@ import org.jspecify.annotations.Nullable;
 /** Autopilot and the methods that operators use to manage the Raft cluster. */
 public final class OperatorModule implements ServerModule {
 
+    private static final Duration STATS_TIMEOUT = Duration.ofSeconds(1);
+
     private @Nullable Autopilot autopilot;
+    private @Nullable SafeSteps steps;
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
         Consensus consensus = context.consensus();
+        steps = new SafeSteps(
+                consensus,
+                context.settings().nodeId(),
+                id -> context.peers().call(id, StatusMethods.RAFT_STATS, Nothing.INSTANCE, STATS_TIMEOUT),
+                context.tools().leaderExecutor());
         autopilot = registry.raftTask("autopilot", executor -> createAutopilot(context, executor));
         registry.onStart(autopilot::startPolling);
         registry.beforeRaftStops(autopilot::close);
@@ -49,7 +61,12 @@ public final class OperatorModule implements ServerModule {
         return Objects.requireNonNull(autopilot, "the operator module is not registered");
     }
 
-    private static Autopilot createAutopilot(ServerContext context, Executor executor) {
+    /** Returns the queue that all of the leader's tasks must share. It exists once the module is registered. */
+    public SafeSteps steps() {
+        return Objects.requireNonNull(steps, "the operator module is not registered");
+    }
+
+    private Autopilot createAutopilot(ServerContext context, Executor executor) {
         ServerLinks links = context.tools().links();
         ForceLeave forcedLeave = new ForceLeave(context.pools(), context.datacenter());
         return new Autopilot(
@@ -64,6 +81,7 @@ public final class OperatorModule implements ServerModule {
                 links == null
                         ? StatsSource.noPeers()
                         : StatsSource.over(context.peers()).withFeatures(context.features()),
+                steps(),
                 name -> forcedLeave.inBothPools(name, false).whenDone(_ -> {}),
                 context.settings().autopilot(),
                 context.clock(),
