@@ -26,7 +26,7 @@ final class BackoffOptions extends RaftOptions {
 
     /**
      * @param term returns the current term; must not take a JRaft lock
-     * @param allowanceMillis returns the extra time that {@link Stalls} grants
+     * @param allowanceMillis returns the extra time that {@link Stalls} grants a candidate to collect its votes
      */
     BackoffOptions(
             LongSupplier term,

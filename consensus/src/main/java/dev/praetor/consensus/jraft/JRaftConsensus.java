@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.LogCache;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReadIndexService;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.core.UnlockedNode;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -153,7 +154,7 @@ public final class JRaftConsensus implements Consensus {
         electionTimeout = settings.electionTimeout();
         stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout, this::tick);
         BackoffOptions backoff =
-                new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, stalls::allowanceMillis);
+                new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, this::voteAllowance);
         TransportOptions options = EngineOptions.of(
                 settings,
                 transport,
@@ -250,6 +251,11 @@ public final class JRaftConsensus implements Consensus {
         if (disk.isBypassed()) {
             proposer.abandonAll();
         }
+    }
+
+    /** A follower's timeout already includes the allowance, so only a candidate's timer gets it. */
+    private int voteAllowance() {
+        return node.getNodeState() == State.STATE_CANDIDATE ? stalls.allowanceMillis() : 0;
     }
 
     private long snapshotIndex() {
@@ -355,8 +361,7 @@ public final class JRaftConsensus implements Consensus {
         if (!closed && !timeout.equals(electionTimeout)) {
             electionTimeout = timeout;
             // JRaft derives the heartbeat interval from the timeout, which must not include an allowance.
-            stalls.reset();
-            node.resetElectionTimeoutMs((int) timeout.toMillis());
+            stalls.withoutAllowance(() -> node.resetElectionTimeoutMs((int) timeout.toMillis()));
         }
     }
 

@@ -16,6 +16,7 @@ final class StallMonitor {
     private final LongConsumer onTick;
     private volatile boolean running;
     private volatile boolean extending;
+    private volatile boolean suspended;
 
     StallMonitor(Timers timers, LongSupplier nanoClock, Supplier<Duration> electionTimeout, LongConsumer onTick) {
         this.onTick = onTick;
@@ -37,7 +38,7 @@ final class StallMonitor {
     synchronized int allowanceMillis() {
         Duration allowance = running ? stalls.observe(nanoClock.getAsLong(), electionTimeout.get()) : Duration.ZERO;
         extending = allowance.isPositive();
-        return (int) allowance.toMillis();
+        return suspended ? 0 : (int) allowance.toMillis();
     }
 
     /** Returns whether the latest allowance was above zero. Cheap enough for every read. */
@@ -45,16 +46,21 @@ final class StallMonitor {
         return extending;
     }
 
-    /** Makes the allowance zero until two more stalls occur. */
-    void reset() {
-        stalls.reset();
+    /** Makes the allowance zero while an action runs. Calls must not overlap. */
+    void withoutAllowance(Runnable action) {
+        suspended = true;
+        try {
+            action.run();
+        } finally {
+            suspended = false;
+        }
     }
 
     private void tick() {
         if (running) {
             onTick.accept(nanoClock.getAsLong());
             allowanceMillis();
-            timers.schedule(electionTimeout.get().dividedBy(Stalls.OBSERVATIONS_PER_TIMEOUT), this::tick);
+            timers.schedule(Stalls.INTERVAL, this::tick);
         }
     }
 }

@@ -16,7 +16,7 @@ class StallMonitorTest {
 
     /** Advances the clock without running timers, and checks a timeout before they catch up. */
     private int allowanceAfterStall() {
-        clock.advance(Duration.ofMillis(400));
+        clock.advance(Duration.ofMillis(500));
         return monitor.allowanceMillis();
     }
 
@@ -24,13 +24,19 @@ class StallMonitorTest {
     void reportsAnExtensionAsSoonAsItIsUsedAndUntilTheStallsAreOld() {
         monitor.start();
         timers.advance(Duration.ofSeconds(10));
-        assertThat(allowanceAfterStall()).isZero();
         assertThat(monitor.isExtending()).isFalse();
-        assertThat(allowanceAfterStall()).isEqualTo(1_600);
+        assertThat(allowanceAfterStall()).isEqualTo(2_300);
         assertThat(monitor.isExtending()).isTrue();
 
         timers.advance(Duration.ofSeconds(7));
         assertThat(monitor.isExtending()).isFalse();
+    }
+
+    @Test
+    void grantsNothingWhileTheTimeoutIsReloaded() {
+        monitor.start();
+        monitor.withoutAllowance(() -> assertThat(allowanceAfterStall()).isZero());
+        assertThat(monitor.allowanceMillis()).isEqualTo(2_300);
     }
 
     @Test
