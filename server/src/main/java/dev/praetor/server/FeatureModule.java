@@ -23,8 +23,11 @@ record FeatureModule(boolean migrating) implements ServerModule {
         registry.method(FeatureMethods.LIST, (_, _) -> gate.list().map(Responses::unshared));
         registry.method(FeatureMethods.SUPPORTED, (_, _) -> Reply.of(Responses.unshared(gate.supported())));
         registry.method(FeatureMethods.FINISH_UPGRADE, (_, _) -> {
-            boolean needed = !gate.isOpen(Feature.RECEIPTS);
-            return gate.use(Feature.RECEIPTS).map(_ -> Responses.unshared(needed));
+            boolean needed = !gate.isUpgradeFinished();
+            // The newest comes first, so that nothing changes while a server runs an earlier release.
+            return gate.use(Feature.RECEIPT_RESULTS)
+                    .then(_ -> gate.use(Feature.RECEIPTS))
+                    .map(_ -> Responses.unshared(needed));
         });
         if (context.settings().dataDirectory() != null && !migrating) {
             registry.leaderTask(

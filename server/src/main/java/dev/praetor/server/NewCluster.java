@@ -69,11 +69,13 @@ final class NewCluster implements LeaderTask {
 
     private void enable(int attemptsLeft) {
         Executor callbacks = schedule.callbacks();
-        features.use(Feature.RECEIPTS).whenDone(outcome -> {
-            if (outcome instanceof Outcome.Failure<Void> && attemptsLeft > 1) {
-                callbacks.execute(() -> schedule.after(RETRY_DELAY, () -> enable(attemptsLeft - 1)));
-            }
-        });
+        features.use(Feature.RECEIPTS)
+                .then(_ -> features.use(Feature.RECEIPT_RESULTS))
+                .whenDone(outcome -> {
+                    if (outcome instanceof Outcome.Failure<Void> && attemptsLeft > 1) {
+                        callbacks.execute(() -> schedule.after(RETRY_DELAY, () -> enable(attemptsLeft - 1)));
+                    }
+                });
     }
 
     @Override

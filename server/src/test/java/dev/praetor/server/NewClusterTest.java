@@ -34,7 +34,7 @@ class NewClusterTest {
             RunToCompletion executor = new RunToCompletion();
             FeatureGate gate = new FeatureGate(
                     raft.leadership().leaderId(),
-                    Set.of(Feature.RECEIPTS),
+                    Set.of(Feature.RECEIPTS, Feature.RECEIPT_RESULTS),
                     raft,
                     _ -> Reply.of(Set.of()),
                     name -> name,
@@ -46,6 +46,7 @@ class NewClusterTest {
             task.start(raft.leadership().term());
 
             assertThat(gate.isOpen(Feature.RECEIPTS)).isEqualTo(enabled);
+            assertThat(gate.isOpen(Feature.RECEIPT_RESULTS)).isEqualTo(enabled);
         }
     }
 }

@@ -415,12 +415,46 @@ class RepeatedWritesTest {
     }
 
     @Test
-    void expiredFirstAttemptIsSentWithoutATicketButARepeatIsNot() {
+    void anotherCallersTransactionsDoNotPreventARepeat() {
+        finishUpgrade();
+        String[] verbs = Collections.nCopies(17, "get").toArray(String[]::new);
+        verbs[0] = "set";
+        beforeRepeat = () -> IntStream.range(0, 140).forEach(_ -> leader().call(TxnMethods.APPLY, transaction(verbs)));
+        for (Fault fault : List.of(Fault.LOST_RESPONSE, Fault.FROZEN_SERVER)) {
+            assertThat(send(client, KvMethods.APPLY, write("cas", fault.name(), "v", 0), fault)
+                            .value())
+                    .isTrue();
+        }
+        assertThat(leader().node
+                        .consensus()
+                        .snapshot()
+                        .table(Receipts.RECEIPTS)
+                        .rows()
+                        .size())
+                .isEqualTo(282);
+    }
+
+    @Test
+    void expiredFirstAttemptGetsANewTicket() {
+        finishUpgrade();
+        onTheWay = ticket -> {
+            onTheWay = later -> later;
+            return new Ticket(ticket.high(), ticket.low(), -1, false);
+        };
+        assertThat(send(client, KvMethods.APPLY, write("cas", "k", "v", 0), Fault.NONE, Fault.LOST_RESPONSE)
+                        .value())
+                .isTrue();
+        assertThat(methods).doesNotContain("KVS.Apply");
+    }
+
+    @Test
+    void writeWithoutAUsableBaseIsSentWithoutATicketButARepeatIsNot() {
         finishUpgrade();
         onTheWay = ticket -> new Ticket(ticket.high(), ticket.low(), -1, ticket.repeat());
         assertThat(send(client, KvMethods.APPLY, write("cas", "k", "v", 0)).value())
                 .isTrue();
-        assertThat(methods).containsExactly("Status.Ping", AllMethods.TICKETED + "KVS.Apply", "KVS.Apply");
+        String ticketed = AllMethods.TICKETED + "KVS.Apply";
+        assertThat(methods).containsExactly("Status.Ping", ticketed, "Status.Ping", ticketed, "KVS.Apply");
 
         assertThat(send(client, KvMethods.APPLY, write("set", "k", "w", 0), Fault.FROZEN_SERVER)
                         .error())

@@ -83,6 +83,9 @@ public record Feature(String name) {
     /** The receipts that make everyday writes safe to repeat. */
     public static final Feature RECEIPTS = new Feature("receipts");
 
+    /** A separate limit for the results in receipts, so that large results displace no receipt. */
+    public static final Feature RECEIPT_RESULTS = new Feature("receipt-results");
+
     /** The planned restart of a client agent. It stores nothing. */
     public static final Feature RESTARTS = new Feature("restarts");
 

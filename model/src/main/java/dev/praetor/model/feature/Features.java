@@ -22,6 +22,7 @@ public final class Features {
             Feature.MIGRATION_LOG,
             Feature.PEERING,
             Feature.RECEIPTS,
+            Feature.RECEIPT_RESULTS,
             Feature.RESTARTS,
             Feature.SERVICE_LIST,
             Feature.SETTINGS,

@@ -180,6 +180,11 @@ public final class FeatureGate extends ForwardingConsensus {
         return !feature.isGated() || UsedFeatures.contains(raft.snapshot(), feature);
     }
 
+    /** Returns whether the features that an upgrade alone leaves off are in use. */
+    public boolean isUpgradeFinished() {
+        return isOpen(Feature.RECEIPTS) && isOpen(Feature.RECEIPT_RESULTS);
+    }
+
     /** Records a feature's first use ahead of its first command, which then needs no response from every server. */
     public Reply<Void> use(Feature feature) {
         return isOpen(feature) ? Reply.done() : open(feature, Consensus.ANY_TERM);

@@ -267,7 +267,7 @@ public final class RecoveryModule implements ServerModule {
                 && context.consensus().members().size() > 1
                 && (context.consensus().leadership().leading()
                         || context.consensus().hasCaughtUp())
-                && !context.features().isOpen(Feature.RECEIPTS);
+                && !context.features().isUpgradeFinished();
     }
 
     private List<Observation> observe(ServerContext context, StatusClient servers, StatusSurvey survey) {
@@ -309,7 +309,11 @@ public final class RecoveryModule implements ServerModule {
                     .ifPresent(findings::add);
             if (isUpgradeUnfinished(context)) {
                 findings.add(Problem.UPGRADE_UNFINISHED.observed(
-                        "A write fails if its server does, because the feature \"receipts\" is not in use yet"));
+                        context.features().isOpen(Feature.RECEIPTS)
+                                ? "After many transactions, a write can fail if its server does, because the"
+                                        + " feature \"receipt-results\" is not in use yet"
+                                : "A write fails if its server does, because the feature \"receipts\" is not"
+                                        + " in use yet"));
             }
         }
         return findings;

@@ -21,6 +21,9 @@ import java.util.UUID;
  */
 public record TicketRouter(Router next, String datacenter, Bases bases, LeaderHold hold) implements Router {
 
+    /** A second ticket replaces one that expired. More would not help an issuer whose bases are all too old. */
+    private static final int MAX_TICKETS = 2;
+
     /** The source of the tickets' bases. Thread-safe. */
     @FunctionalInterface
     public interface Bases {
@@ -43,12 +46,19 @@ public record TicketRouter(Router next, String datacenter, Bases bases, LeaderHo
             return next.call(method, request, caller);
         }
         // The last operator starts the write now, even if the reply never gets a consumer.
-        return bases.recent()
-                .then(base -> base == 0 ? next.call(method, request, caller) : issue(method, request, caller, base))
-                .otherwise(Reply::failed);
+        return send(method, request, caller, MAX_TICKETS).otherwise(Reply::failed);
     }
 
-    private <Q, R> Reply<RpcResponse<R>> issue(Method<Q, R> method, Q request, Caller caller, long base) {
+    private <Q, R> Reply<RpcResponse<R>> send(Method<Q, R> method, Q request, Caller caller, int tickets) {
+        if (tickets == 0) {
+            return next.call(method, request, caller);
+        }
+        return bases.recent()
+                .then(base ->
+                        base == 0 ? next.call(method, request, caller) : issue(method, request, caller, base, tickets));
+    }
+
+    private <Q, R> Reply<RpcResponse<R>> issue(Method<Q, R> method, Q request, Caller caller, long base, int tickets) {
         UUID id = UUID.randomUUID();
         Ticket ticket = new Ticket(id.getMostSignificantBits(), id.getLeastSignificantBits(), base, false);
         return next.call(method, request, caller.with(ticket))
@@ -60,7 +70,7 @@ public record TicketRouter(Router next, String datacenter, Bases bases, LeaderHo
                     case OUTCOME_UNKNOWN -> repeat(method, request, caller.with(ticket.asRepeat()), cause);
                     case TICKET_EXPIRED, UNKNOWN_METHOD -> {
                         bases.rejected();
-                        yield next.call(method, request, caller);
+                        yield send(method, request, caller, tickets - 1);
                     }
                     default -> Reply.failed(cause);
                 });

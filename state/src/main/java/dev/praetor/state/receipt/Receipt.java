@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the ticket's base and ID
  * @param index the index of the command
  * @param charge the bytes that the receipt counts toward the limit
- * @param result the command's encoded result; null if it was too large to keep
+ * @param result the command's encoded result; null if it was too large to keep, or has been dropped
  */
 public record Receipt(
         Bytes key, long index, int charge, @Nullable Bytes result) implements HeapSize.Tracked {

@@ -25,7 +25,7 @@ public final class ReceiptResults {
     static final int ROW_BYTES = 96;
 
     /** Enough for a session ID. */
-    private static final int SCALAR_BYTES = 48;
+    static final int SCALAR_BYTES = 48;
 
     private static final int ERROR_BYTES = 512;
     private static final int KEY_WRITE_BYTES = 256;

@@ -6,8 +6,10 @@ import dev.praetor.model.request.Ticket;
 import dev.praetor.model.wire.MsgpackReader;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
+import dev.praetor.state.table.Index;
 import dev.praetor.state.table.RowCodec;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Table;
@@ -21,11 +23,20 @@ import org.jspecify.annotations.Nullable;
 /** The receipt tables, and the rule that applies a ticket at most once. */
 public final class Receipts {
 
-    /** The limit of all receipts together, in bytes. Like the charges, it must be the same in every release. */
+    /** The most receipts. Like all limits and charges here, it must be the same in every release. */
+    public static final int MAX_COUNT = 16_384;
+
+    /** The limit of all large results together, in bytes. Without {@link Feature#RECEIPT_RESULTS}, receipts count too. */
     public static final int MAX_BYTES = 4 << 20;
 
     /** A receipt without its result, including its place in the tree. */
     private static final int BASE_CHARGE = 208;
+
+    /** A receipt with a simple result or none. Any charge beyond this is for a large result. */
+    private static final int SIMPLE_CHARGE = BASE_CHARGE + ReceiptResults.SCALAR_BYTES;
+
+    /** Divided by a result's charge, gives the number of log entries after which the result is due to be dropped. */
+    private static final int RESULT_LIFETIME = 1 << 20;
 
     private static final byte[] LEDGER_KEY = {};
 
@@ -37,6 +48,9 @@ public final class Receipts {
             new ReceiptCodec(),
             row -> row.key().array(),
             Receipt::index);
+
+    /** The receipts with large results, in the order in which those are dropped. */
+    private static final Index<Receipt> LARGE_RESULTS = RECEIPTS.index(Receipts::dueKey);
 
     private static final Table<Ledger> LEDGER = new Table<>(
             45, "receipt-ledger", Feature.RECEIPTS, RowCodec.of(Ledger::write, Ledger::read), _ -> LEDGER_KEY, _ -> 0);
@@ -103,7 +117,7 @@ public final class Receipts {
     }
 
     /**
-     * Stores the receipt of the current command, and drops those beyond the limit. These writes are not among the
+     * Stores the receipt of the current command, and enforces the limits. These writes are not among the
      * command's changes, so neither history nor watchers see them.
      */
     public static void add(Transaction transaction, Ticket ticket, Record request, @Nullable Object result) {
@@ -117,13 +131,29 @@ public final class Receipts {
         Ledger ledger = ledger(transaction);
         long horizon = ledger.horizon();
         long charged = ledger.charged() + receipt.charge();
-        while (charged > MAX_BYTES) {
+        boolean separateLimits = UsedFeatures.contains(transaction, Feature.RECEIPT_RESULTS);
+        while (separateLimits ? receipts.rows().size() > MAX_COUNT : charged > MAX_BYTES) {
             Receipt oldest = Objects.requireNonNull(receipts.rows().first());
             receipts.remove(oldest.key().array(), index);
             charged -= oldest.charge();
             horizon = Math.max(horizon, ByteBuffer.wrap(oldest.key().array()).getLong() + 1);
         }
+        while (charged - (long) SIMPLE_CHARGE * receipts.rows().size() > MAX_BYTES) {
+            Receipt due = Objects.requireNonNull(receipts.rows(LARGE_RESULTS).first());
+            receipts.put(new Receipt(due.key(), due.index(), SIMPLE_CHARGE, null), index);
+            charged -= due.charge() - SIMPLE_CHARGE;
+        }
         transaction.table(LEDGER).put(new Ledger(horizon, charged), index);
+    }
+
+    private static byte @Nullable [] dueKey(Receipt receipt) {
+        if (receipt.charge() <= SIMPLE_CHARGE) {
+            return null;
+        }
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(receipt.index() + RESULT_LIFETIME / receipt.charge())
+                .putLong(receipt.index())
+                .array();
     }
 
     /** Returns the estimated memory of a state without its receipts, which do not count toward the store quota. */

@@ -22,12 +22,22 @@
  *
  * <p>The state machine skips a command if its ticket has a receipt, or if its base is below the horizon or not below the
  * command's index. Otherwise it applies the command and stores a receipt in the same entry. It does so for a false
- * result and a rejection too, because a late copy could otherwise succeed. Beyond a byte limit, it drops the receipts
+ * result and a rejection too, because a late copy could otherwise succeed. Beyond a fixed number, it drops the receipts
  * with the lowest bases.
  *
  * <p><b>Invariant:</b> once a ticket is applied, it has a receipt or its base is below the horizon. Dropping a receipt
  * raises the horizon above its base, and a restored snapshot's floor exceeds the index of every write in it. No clock is
  * involved, and it does not matter where a base came from, so tickets need no cluster ID.
+ *
+ * <h2>Large results</h2>
+ *
+ * <p>The results of transactions and rejections have their own limit in bytes. Beyond it, the state machine drops
+ * results and keeps their receipts, so the horizon does not move. A result is due after a number of entries that is
+ * inversely proportional to its size, and the earliest is dropped first. Age alone would let a burst of large results
+ * displace the small ones, and size alone would let old results displace every new one that is larger.
+ *
+ * <p>Until the feature {@code receipt-results} is in use, receipts and results share that limit and are dropped
+ * together. Logs and servers of 0.6.0 depend on that rule.
  *
  * <h2>The leader</h2>
  *
@@ -42,7 +52,8 @@
  * <p>Only the issuer, a {@code TicketRouter}, repeats a write. Other servers report an unknown outcome as soon as the
  * leader is gone. If they repeated writes too, the issuer could mistake a repeat's failure for "not applied". After an
  * unknown outcome, the issuer returns a recorded result or that first error, never one that promises that nothing
- * happened. A write whose first attempt has expired had no effect, and is sent again without a ticket.
+ * happened. A write whose first attempt has expired had no effect, and gets a new ticket. If that expires too, as on a
+ * server whose state lags far behind, the write goes without one and is never repeated.
  *
  * <p>A base must be recent, or the write expires just when it needs a repeat. A server uses its applied index. A client
  * agent takes it from its last write, or from a ping if that was a while ago. Servers without the feature return no

@@ -26,12 +26,14 @@ import dev.praetor.state.command.ApplyError;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.command.Stamp;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
 import dev.praetor.state.snapshot.StateHasher;
+import dev.praetor.state.system.SystemStateModule;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,8 +44,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReceiptsTest {
 
@@ -134,8 +138,78 @@ class ReceiptsTest {
         assertThat(skipped).contains(Skipped.DUPLICATE, Skipped.EXPIRED);
     }
 
+    private void separateTheLimits() {
+        apply(new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.RECEIPT_RESULTS)));
+    }
+
+    private Command largeTransaction() {
+        return transaction("get", "first", "", 16);
+    }
+
+    /** Logs and servers of 0.6.0 depend on these numbers. */
     @Test
-    void droppedReceiptExpiresItsTicket() {
+    void resultsDisplaceReceiptsUntilTheLimitsAreSeparate() {
+        Command original = ticketed(MessageType.KVS, key("set", "k", "v"));
+        apply(original);
+        Stream.generate(this::largeTransaction).limit(127).forEach(this::apply);
+        assertThat(apply(original).result()).isEqualTo(Skipped.DUPLICATE);
+        apply(largeTransaction());
+        assertThat(apply(original).result()).isEqualTo(Skipped.EXPIRED);
+    }
+
+    @Test
+    void largeResultsDisplaceNeitherReceiptsNorSmallResults() {
+        List<Command> others =
+                List.of(ticketed(MessageType.KVS, key("cas", "k", "v")), transaction("set", "k", "v", 1));
+        others.forEach(this::apply);
+        separateTheLimits();
+        List<Command> waiting =
+                Stream.generate(this::largeTransaction).limit(1_000).toList();
+
+        assertThat(waiting).allSatisfy(each -> assertThat(apply(each).result()).isInstanceOf(TxnResponse.class));
+
+        assertThat(others)
+                .allSatisfy(each -> assertThat(receiptOf(each).result()).isNotNull());
+        assertThat(waiting).filteredOn(each -> receiptOf(each).result() != null).isEqualTo(waiting.subList(872, 1_000));
+        assertThat(waiting).allSatisfy(each -> assertThat(apply(each).result()).isEqualTo(Skipped.DUPLICATE));
+    }
+
+    @Test
+    void oldSmallResultsMakeRoomForANewLargeOne() {
+        separateTheLimits();
+        Stream.generate(() -> transaction("set", "k", "v", 1)).limit(17_000).forEach(this::apply);
+        Command large = largeTransaction();
+        apply(large);
+        assertThat(receiptOf(large).result()).isNotNull();
+    }
+
+    @ParameterizedTest
+    @SeedSource(count = 3)
+    void restartedServerDropsTheSameResultsAndStaysWithinTheLimits(long seed) throws IOException {
+        Random random = new Random(seed);
+        apply(new Command(MessageType.KVS, key("set", "first", "v".repeat(1_800))));
+        separateTheLimits();
+        StateMachine running = new StateMachine();
+        running.restore(machine.snapshot());
+        for (int step = 1; step <= 2_000; step++) {
+            Command command = transaction("get", "first", "", 1 + random.nextInt(16));
+            apply(command);
+            running.apply(raftIndex, command);
+            if (step % 700 == 0) {
+                restart();
+            }
+        }
+        StateSnapshot state = machine.snapshot();
+        assertThat(StateHasher.hash(state, "salt")).isEqualTo(StateHasher.hash(running.snapshot(), "salt"));
+        assertThat(state.heapBytes() - Receipts.bytesWithout(state)).isLessThan(Receipts.MAX_BYTES + 2_000 * 256);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void droppedReceiptExpiresItsTicket(boolean separateLimits) {
+        if (separateLimits) {
+            separateTheLimits();
+        }
         Command original = ticketed(MessageType.KVS, key("set", "k", "old"));
         apply(original);
         for (int write = 0; write < 16_383; write++) {
