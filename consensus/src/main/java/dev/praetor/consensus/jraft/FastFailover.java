@@ -128,9 +128,14 @@ final class FastFailover {
                 .addKeyValue("candidate", next)
                 .addKeyValue("unapplied_entries", backlog)
                 .log("leader process has exited, asking another server to start the election");
-        byte[] request = timeoutNow(Peers.peer(next), term).toByteArray();
-        transport.send(selfId, next, RaftMessage.TIMEOUT_NOW, request, turnLength(), new IgnoredResponse());
+        requestElection(next, term);
         afterTurns(1, () -> takeTurn(leader, null));
+    }
+
+    /** Asks another voter to campaign at once. It ignores the request if the term has ended. */
+    void requestElection(String candidate, long term) {
+        byte[] request = timeoutNow(Peers.peer(candidate), term).toByteArray();
+        transport.send(selfId, candidate, RaftMessage.TIMEOUT_NOW, request, turnLength(), new IgnoredResponse());
     }
 
     /**
@@ -158,7 +163,7 @@ final class FastFailover {
                 .build();
     }
 
-    /** Whatever the next voter responds, this member checks again after one turn. */
+    /** Whatever the candidate responds, this member checks again later. */
     private static final class IgnoredResponse implements RaftTransport.ResponseCallback {
 
         @Override

@@ -35,7 +35,9 @@ import dev.praetor.consensus.jraft.rpc.FilteredTransport;
 import dev.praetor.consensus.jraft.rpc.LeaderReachability;
 import dev.praetor.consensus.jraft.rpc.LeadershipCheck;
 import dev.praetor.consensus.jraft.rpc.Peers;
+import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
+import dev.praetor.consensus.jraft.rpc.ReplicationCheck;
 import dev.praetor.consensus.jraft.rpc.RequestDispatcher;
 import dev.praetor.consensus.jraft.rpc.StartupBacklog;
 import dev.praetor.consensus.jraft.rpc.TransportOptions;
@@ -58,6 +60,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -183,10 +186,14 @@ public final class JRaftConsensus implements Consensus {
                 self,
                 transport,
                 extendedTimeout);
-        handover = new LeaderHandover(feed, reachability, transfer, timers, extendedTimeout);
         FastFailover failover = new FastFailover(
                 node, self, meta, membership, transport, reachability, timers, id, () -> electionTimeout);
-        contact = new LeaderContact(reachability, feed, failover::leaderClosed);
+        ReplicationCheck replication =
+                new ReplicationCheck(reachability, node, self, transport, extendedTimeout, this::isIdleVoter);
+        LongSupplier ledTerm =
+                () -> node.getNodeState() == State.STATE_LEADER && !disk.isBypassed() ? meta.getTerm() : 0;
+        handover = new LeaderHandover(ledTerm, replication, failover, reachability, transfer, timers, extendedTimeout);
+        contact = new LeaderContact(replication, feed, failover::leaderClosed);
         cluster.connect(this::bootstrapVoters, voters -> events.execute(() -> applyBootstrap(voters)));
         registration = transport.serve(id, cluster, contact);
         proposer = new Proposer(node, registration.dataExecutor(), options.followers());
@@ -256,6 +263,12 @@ public final class JRaftConsensus implements Consensus {
     /** A follower's timeout already includes the allowance, so only a candidate's timer gets it. */
     private int voteAllowance() {
         return node.getNodeState() == State.STATE_CANDIDATE ? stalls.allowanceMillis() : 0;
+    }
+
+    private boolean isIdleVoter() {
+        return !isDeposed()
+                && generation.allows(RaftMessage.VOTE, System.nanoTime())
+                && disk.pending().isZero();
     }
 
     private long snapshotIndex() {

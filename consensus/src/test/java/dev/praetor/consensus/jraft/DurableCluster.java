@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.Commands;
+import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.Member;
@@ -54,6 +55,16 @@ final class DurableCluster implements AutoCloseable {
     /** Whether the network flips a bit in each snapshot that a member downloads. */
     volatile boolean corruptDownloads;
 
+    /** The commit listeners of the members that need one, by ID. */
+    final Map<String, CommitListener> journals = new ConcurrentHashMap<>();
+
+    volatile Loss loss = (_, _, _, _) -> false;
+
+    /** Selects the requests that the network drops silently. */
+    interface Loss {
+        boolean drops(String from, String to, RaftMessage kind, int bytes);
+    }
+
     DurableCluster(Path directory) {
         this.directory = directory;
     }
@@ -82,7 +93,7 @@ final class DurableCluster implements AutoCloseable {
                 JRaftConsensus.start(
                         settings,
                         new StateMachine(),
-                        DurableNode.NO_OP_LISTENER,
+                        journals.getOrDefault(id, DurableNode.NO_OP_LISTENER),
                         new Network(),
                         other -> other,
                         timers,
@@ -184,26 +195,25 @@ final class DurableCluster implements AutoCloseable {
                 .setLastLogTerm(term)
                 .setLastLogIndex(1)
                 .build();
-        CompletableFuture<byte[]> result = new CompletableFuture<>();
-        transport.send(
-                candidate,
-                id,
-                RaftMessage.VOTE,
-                request.toByteArray(),
-                Duration.ofMinutes(1),
-                new RaftTransport.ResponseCallback() {
-                    @Override
-                    public void received(byte[] response) {
-                        result.complete(response);
-                    }
-
-                    @Override
-                    public void failed(String reason, boolean timedOut) {
-                        result.completeExceptionally(new IOException(reason));
-                    }
-                });
-        ByteBuffer response = ByteBuffer.wrap(result.join());
+        ByteBuffer response = call(candidate, id, RaftMessage.VOTE, request.toByteArray());
         return response.get() == 0 && RequestVoteResponse.parseFrom(response).getGranted();
+    }
+
+    /** Sends a request in a member's name, and returns the encoded response. */
+    ByteBuffer call(String from, String to, RaftMessage kind, byte[] request) {
+        CompletableFuture<byte[]> result = new CompletableFuture<>();
+        transport.send(from, to, kind, request, Duration.ofMinutes(1), new RaftTransport.ResponseCallback() {
+            @Override
+            public void received(byte[] response) {
+                result.complete(response);
+            }
+
+            @Override
+            public void failed(String reason, boolean timedOut) {
+                result.completeExceptionally(new IOException(reason));
+            }
+        });
+        return ByteBuffer.wrap(result.join());
     }
 
     /** Replaces a directory. The copy of an idle member's directory is what a crash would leave. */
@@ -244,6 +254,10 @@ final class DurableCluster implements AutoCloseable {
                 byte[] request,
                 Duration timeout,
                 RaftTransport.ResponseCallback response) {
+            if (loss.drops(from, to, kind, request.length)) {
+                timers.schedule(timeout, () -> response.failed("lost", true));
+                return;
+            }
             transport.send(from, to, kind, request, timeout, response);
         }
 

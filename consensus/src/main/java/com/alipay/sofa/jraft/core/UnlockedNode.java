@@ -3,6 +3,7 @@ package com.alipay.sofa.jraft.core;
 import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.storage.SnapshotExecutor;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
@@ -15,6 +16,7 @@ public record UnlockedNode(NodeImpl node) {
     private static final VarHandle LOG_MANAGER;
     private static final VarHandle CALLER;
     private static final VarHandle BALLOTS;
+    private static final VarHandle SNAPSHOTS;
 
     static {
         try {
@@ -23,6 +25,7 @@ public record UnlockedNode(NodeImpl node) {
             LOG_MANAGER = lookup.findVarHandle(NodeImpl.class, "logManager", LogManager.class);
             CALLER = lookup.findVarHandle(NodeImpl.class, "fsmCaller", FSMCaller.class);
             BALLOTS = lookup.findVarHandle(NodeImpl.class, "ballotBox", BallotBox.class);
+            SNAPSHOTS = lookup.findVarHandle(NodeImpl.class, "snapshotExecutor", SnapshotExecutor.class);
         } catch (ReflectiveOperationException cause) {
             throw new LinkageError("unsupported JRaft version", cause);
         }
@@ -61,6 +64,11 @@ public record UnlockedNode(NodeImpl node) {
         }
         long next = commitIndex() + 1;
         return next <= log().getLastLogIndex() ? next : 0;
+    }
+
+    /** Returns whether the node is downloading or loading a leader's snapshot. */
+    public boolean isInstallingSnapshot() {
+        return node.getNodeState().isActive() && ((SnapshotExecutor) SNAPSHOTS.get(node)).isInstallingSnapshot();
     }
 
     /** Returns the log, including the entries that are not on disk yet. */

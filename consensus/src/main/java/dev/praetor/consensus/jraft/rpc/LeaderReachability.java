@@ -53,7 +53,7 @@ public final class LeaderReachability implements RaftTransport.Handler {
         this.timeout = timeout;
     }
 
-    private static byte[] ping(long timestamp) {
+    static byte[] ping(long timestamp) {
         return PingRequest.newBuilder().setSendTimestamp(timestamp).build().toByteArray();
     }
 
@@ -69,7 +69,7 @@ public final class LeaderReachability implements RaftTransport.Handler {
                         self,
                         includingSelf,
                         (voter, callback) -> ping(voter, QUERY, wait, callback),
-                        LeaderReachability::isUnreachable)
+                        (_, response) -> isUnreachable(response))
                 .map(voters -> voters.stream().map(Peers::memberId).toList());
     }
 

@@ -49,7 +49,7 @@ public final class LeadershipCheck {
                                         .toByteArray(),
                                 timeout.get(),
                                 callback),
-                        response -> knowsNoLaterTerm(response, term))
+                        (_, response) -> knowsNoLaterTerm(response, term))
                 .map(quorum -> !quorum.isEmpty());
     }
 

@@ -9,7 +9,7 @@ import dev.praetor.base.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /** Sends one request to each of the other voters, and finds out whether a quorum agrees. Thread-safe. */
 final class VoterPoll {
@@ -43,7 +43,7 @@ final class VoterPoll {
             PeerId self,
             boolean selfAgrees,
             BiConsumer<PeerId, RaftTransport.ResponseCallback> send,
-            Predicate<byte[]> agrees) {
+            BiPredicate<PeerId, byte[]> agrees) {
         List<PeerId> others = new ArrayList<>(voters.all());
         others.remove(self);
         VoterPoll poll = new VoterPoll(voters.ballot(), others.size() + 1);
@@ -52,7 +52,7 @@ final class VoterPoll {
             send.accept(other, new RaftTransport.ResponseCallback() {
                 @Override
                 public void received(byte[] response) {
-                    poll.count(other, agrees.test(response));
+                    poll.count(other, agrees.test(other, response));
                 }
 
                 @Override

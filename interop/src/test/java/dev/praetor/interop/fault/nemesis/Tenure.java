@@ -39,6 +39,7 @@ record Tenure(ServerProcess leader, long term, Map<ServerProcess, Integer> logOf
             "lost contact with a quorum",
             "lost contact with the leader",
             "granted a pre-vote",
+            "a quorum of servers receives no log entries from this leader",
             "a quorum of servers cannot connect to this leader");
 
     /** Waits until every server has contact with a leader and has received its log, so that all count as healthy. */
