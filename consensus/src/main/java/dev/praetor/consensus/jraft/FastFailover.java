@@ -100,7 +100,7 @@ final class FastFailover {
     }
 
     private void ifConfirmed(Runnable action) {
-        reachability.cutOffQuorum(true).whenDone(outcome -> {
+        reachability.cutOffQuorum(true, _ -> true).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<List<String>>(List<String> voters) && !voters.isEmpty()) {
                 Thread.startVirtualThread(action);
             }

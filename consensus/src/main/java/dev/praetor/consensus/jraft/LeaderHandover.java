@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  *       asks a follower to campaign at once.
  * </ul>
  *
- * <p>The affected voters must form a quorum. Fewer could not elect a successor, since they do not get the leader's
- * vote in either case. It also means that a minority's fault never moves the leadership.
+ * <p>The affected voters must be working and form a quorum. Fewer could not elect a successor, since they do not get
+ * the leader's vote in either case. It also means that a minority's fault never moves the leadership.
  *
  * <p>Each check schedules the next when it ends, so the mutable state has one owner at a time.
  */
@@ -85,7 +85,7 @@ final class LeaderHandover {
     }
 
     private void checkReplication(long term) {
-        replication.waitingQuorum().whenDone(outcome -> {
+        replication.waitingQuorum(transfer::isWorking).whenDone(outcome -> {
             Map<String, Long> waiting =
                     outcome instanceof Outcome.Success<Map<String, Long>>(Map<String, Long> voters) ? voters : Map.of();
             if (!policy.isStuck(waiting)) {
@@ -113,7 +113,7 @@ final class LeaderHandover {
     }
 
     private void checkReachability(long term) {
-        reachability.cutOffQuorum(false).whenDone(outcome -> {
+        reachability.cutOffQuorum(false, transfer::isWorking).whenDone(outcome -> {
             List<String> cutOff =
                     outcome instanceof Outcome.Success<List<String>>(List<String> voters) ? voters : List.of();
             if (cutOff.isEmpty()) {

@@ -1,11 +1,8 @@
 package dev.praetor.consensus.jraft;
 
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
-import com.alipay.sofa.jraft.core.UnlockedNode;
 import com.alipay.sofa.jraft.core.Voters;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -16,7 +13,6 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.LeadershipFeed;
 import dev.praetor.consensus.jraft.rpc.Peers;
-import dev.praetor.model.recovery.Quorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -59,18 +55,9 @@ final class LeadershipTransfer {
         impaired = List.copyOf(impairedIds);
     }
 
-    /** Returns the working voters among some that respond, or none unless they could elect a leader by themselves. */
-    List<String> successorsAmong(List<String> responding) {
-        List<String> working =
-                responding.stream().filter(id -> !impaired.contains(id)).toList();
-        ConfigurationEntry entry = new UnlockedNode(node).configuration();
-        return new Quorum(voterIds(entry.getConf()), voterIds(entry.getOldConf())).isMetBy(working)
-                ? working
-                : List.of();
-    }
-
-    private static List<String> voterIds(Configuration configuration) {
-        return configuration.getPeers().stream().map(Peers::memberId).toList();
+    /** Returns whether a voter that responds is working, as far as autopilot knows. */
+    boolean isWorking(String id) {
+        return !impaired.contains(id);
     }
 
     /** JRaft chooses by log position alone, which does not reveal a stalled disk or a repair. */

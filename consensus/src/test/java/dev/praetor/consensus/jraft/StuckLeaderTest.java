@@ -16,8 +16,10 @@ import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +84,26 @@ final class StuckLeaderTest {
         cluster.awaitKeys("after", 1);
         cluster.awaitKeys("before", 1);
         cluster.awaitKeys("large", 0);
+    }
+
+    /** A leader that counted both followers would hand over within 14 queries. */
+    @Test
+    void aLeaderDoesNotHandOverToImpairedVoters() {
+        AtomicInteger pings = new AtomicInteger();
+        AtomicBoolean handedOver = new AtomicBoolean();
+        cluster.node("a").preferSuccessors(List.of("b"), List.of("c"));
+        cluster.loss = (from, to, kind, bytes) -> {
+            handedOver.compareAndSet(false, kind == RaftMessage.TIMEOUT_NOW);
+            pings.addAndGet(from.equals("a") && to.equals("b") && kind == RaftMessage.PING ? 1 : 0);
+            return from.equals("a") && bytes > 1_450;
+        };
+
+        cluster.node("a")
+                .apply(Commands.set("large", "x".repeat(4_000)), Consensus.ANY_TERM)
+                .whenDone(_ -> {});
+
+        await().until(() -> pings.get() > 16 || !cluster.node("a").leadership().leading());
+        assertThat(handedOver).isFalse();
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -61,15 +62,16 @@ public final class LeaderReachability implements RaftTransport.Handler {
      * Returns the IDs of a quorum of voters that cannot reach the leader, or an empty list if there is no such quorum.
      *
      * @param includingSelf whether this member is known to be one of them
+     * @param counts selects the other voters that may be part of the quorum, by ID
      */
-    public Reply<List<String>> cutOffQuorum(boolean includingSelf) {
+    public Reply<List<String>> cutOffQuorum(boolean includingSelf, Predicate<String> counts) {
         Duration wait = timeout.get().multipliedBy(2);
         return VoterPoll.run(
                         Voters.of(node),
                         self,
                         includingSelf,
                         (voter, callback) -> ping(voter, QUERY, wait, callback),
-                        (_, response) -> isUnreachable(response))
+                        (voter, response) -> counts.test(Peers.memberId(voter)) && isUnreachable(response))
                 .map(voters -> voters.stream().map(Peers::memberId).toList());
     }
 

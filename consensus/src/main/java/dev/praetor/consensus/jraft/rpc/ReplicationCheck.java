@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -48,16 +49,19 @@ public record ReplicationCheck(
     /**
      * Returns the last indexes, by ID, of a quorum of ready followers that lack this leader's last entry. The map is
      * empty if there is no such quorum.
+     *
+     * @param counts selects the other voters that may be part of the quorum, by ID
      */
-    public Reply<Map<String, Long>> waitingQuorum() {
-        UnlockedNode.Positions own = new UnlockedNode(node).positions(0);
-        if (own.committed() >= own.last()) {
+    public Reply<Map<String, Long>> waitingQuorum(Predicate<String> counts) {
+        UnlockedNode state = new UnlockedNode(node);
+        long ownLast = state.positions(0).last();
+        if (state.firstUncommitted() == 0) {
             return Reply.of(Map.of());
         }
         Map<String, Long> waiting = new ConcurrentHashMap<>();
         BiPredicate<PeerId, byte[]> isWaiting = (voter, response) -> {
-            long last = lastIndex(response).orElse(own.last());
-            if (last >= own.last()) {
+            long last = lastIndex(response).orElse(ownLast);
+            if (last >= ownLast || !counts.test(Peers.memberId(voter))) {
                 return false;
             }
             waiting.put(Peers.memberId(voter), last);
