@@ -59,7 +59,7 @@ import dev.praetor.state.kv.KeyTables;
 import dev.praetor.state.kv.Tombstone;
 import dev.praetor.state.mesh.VirtualIps;
 import dev.praetor.state.modules.MessageType;
-import dev.praetor.state.session.LockDelays;
+import dev.praetor.state.session.LostLocks;
 import dev.praetor.state.snapshot.StateComparison;
 import dev.praetor.state.snapshot.StateStreamWriter;
 import java.io.ByteArrayInputStream;
@@ -252,7 +252,7 @@ final class ReplayTest {
                 command(start + 3, 2, new KVSRequest("", "lock", lock, new WriteRequest("")), KVSRequestCodec.INSTANCE),
                 apply(start + 4, "destroy", session)));
 
-        assertThat(LockDelays.from(standby.lastChanges())).isEqualTo(Map.of(Bytes.of("x"), Duration.ofSeconds(15)));
+        assertThat(LostLocks.from(standby.lastChanges())).isEqualTo(Map.of(Bytes.of("x"), Duration.ofSeconds(15)));
         List<HistoryRecord> history = new ArrayList<>();
         Recorder.record(standby.lastChanges().commands().getFirst(), 0, Author.CLUSTER, _ -> false, history::add);
         assertThat(history).isEmpty();

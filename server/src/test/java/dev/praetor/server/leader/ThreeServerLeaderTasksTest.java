@@ -102,6 +102,17 @@ class ThreeServerLeaderTasksTest {
     }
 
     @Test
+    void lockDelayOutlastsALeaderChange() { // row 2.9
+        assertThat(first.key("lock", "leader", "1", session(first))).isTrue();
+        first.advance(Duration.ofSeconds(20));
+        changeLeader();
+        String other = session(third);
+        assertThat(third.key("lock", "leader", "2", other)).isFalse();
+        second.advance(Duration.ofSeconds(15));
+        assertThat(third.key("lock", "leader", "2", other)).isTrue();
+    }
+
+    @Test
     void newLeaderReapsInheritedTombstonesAfterFullTtl() { // row 2.10
         first.put("dir/a", "1");
         first.put("dir/b", "1");

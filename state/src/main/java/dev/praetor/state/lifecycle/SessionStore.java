@@ -86,7 +86,7 @@ public final class SessionStore {
     }
 
     /** Returns all checks of a session, in validation order. */
-    private static List<String> checksOf(Session session) {
+    public static List<String> checksOf(Session session) {
         List<String> all = new ArrayList<>();
         if (session.checks() != null) {
             all.addAll(session.checks());

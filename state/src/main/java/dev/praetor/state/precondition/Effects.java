@@ -42,6 +42,7 @@ import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.peering.PeeringStateModule;
 import dev.praetor.state.query.QueryTables;
 import dev.praetor.state.report.ReportStateModule;
+import dev.praetor.state.session.SessionTables;
 import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Table;
 import java.util.ArrayList;
@@ -99,7 +100,10 @@ public final class Effects {
             }
             case DeregisterRequest deregister -> addDeregistration(deregister);
             case TxnRequest transaction -> each(transaction.ops(), this::addOperation);
-            case SessionRequest _ -> facts.add(Fact.SESSIONS);
+            case SessionRequest write -> {
+                facts.add(Fact.SESSIONS);
+                addRow(SessionTables.SESSIONS, write.session().id());
+            }
             case PreparedQueryRequest write
             when write.query() != null ->
                 addRow(QueryTables.QUERIES, write.query().id());
@@ -130,7 +134,13 @@ public final class Effects {
     }
 
     private void addKey(String verb, Bytes key) {
-        facts.add(Fact.keys(new NameFilter(key, verb.equals("delete-tree"))));
+        NameFilter keys = new NameFilter(key, verb.equals("delete-tree"));
+        facts.add(Fact.keys(keys));
+        if (verb.equals("lock")) {
+            facts.add(LockFacts.acquired(key));
+        } else if (verb.equals("unlock") || deletes(verb)) {
+            facts.add(LockFacts.released(keys));
+        }
     }
 
     private void addRegistration(RegisterRequest request) {
@@ -172,6 +182,8 @@ public final class Effects {
             HealthCheck check = operation.check().check();
             String owner = deletes(operation.check().verb()) ? null : check.serviceId();
             facts.add(CatalogFacts.check(check.node(), CatalogFacts.idOf(check), owner));
+        } else if (operation.session() != null) {
+            addRow(SessionTables.SESSIONS, operation.session().session().id());
         }
     }
 

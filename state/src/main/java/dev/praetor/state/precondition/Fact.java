@@ -52,7 +52,7 @@ public record Fact(Topic topic, @Nullable Object value) {
     /** Returns whether establishing one of the two facts can make the other false. */
     public boolean contradicts(Fact other) {
         if (value instanceof NameFilter keys && other.value instanceof NameFilter otherKeys) {
-            return keys.matches(otherKeys.name()) || otherKeys.matches(keys.name());
+            return topic.equals(other.topic) && (keys.matches(otherKeys.name()) || otherKeys.matches(keys.name()));
         }
         return (value == null || !value.equals(other.value)) && topic.equals(other.topic);
     }

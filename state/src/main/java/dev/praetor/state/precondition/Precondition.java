@@ -1,5 +1,6 @@
 package dev.praetor.state.precondition;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.state.command.Command;
@@ -37,7 +38,17 @@ public record Precondition(Function<StateReader, List<Fact>> reliesOn, List<Fact
     public static Precondition onKeys(NameFilter selection) {
         Fact keys = Fact.keys(selection);
         return new Precondition(
-                state -> hasLock(state, selection) ? List.of(keys, Fact.SESSIONS) : List.of(keys), List.of(keys));
+                state -> hasLock(state, selection) ? List.of(keys, Fact.SESSIONS) : List.of(keys),
+                List.of(keys, LockFacts.released(selection)));
+    }
+
+    /** For a command that acquires keys, which must not lose a holder before the command is applied. */
+    public static Precondition onHolders(List<Bytes> keys, Command command) {
+        return new Precondition(
+                state -> keys.stream()
+                        .flatMap(key -> LockFacts.ofHolder(state, key).stream())
+                        .toList(),
+                Effects.of(command));
     }
 
     public static Precondition allOf(List<Precondition> parts) {

@@ -1,15 +1,23 @@
 package dev.praetor.state.txn;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.model.txn.TxnCheckOp;
+import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnNodeOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnServiceOp;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.lifecycle.SessionStore;
+import dev.praetor.state.session.LostLocks;
+import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.table.Transaction;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +39,35 @@ public final class DryRun {
         return Operations.run(operations, new WriteOperations(new DryRun(snapshot).copy()));
     }
 
+    /**
+     * Returns the positions of the {@code lock} operations whose key gets a lock delay from an earlier operation. Index
+     * conditions on the catalog are assumed to hold, as in {@link #assume}.
+     */
+    public static List<Integer> delayedLocks(StateSnapshot snapshot, List<TxnOp> operations) {
+        DryRun run = new DryRun(snapshot);
+        Set<Bytes> delayed = new HashSet<>();
+        List<Integer> positions = new ArrayList<>();
+        for (int position = 0; position < operations.size(); position++) {
+            TxnOp operation = operations.get(position);
+            TxnKVOp kv = operation.kv();
+            if (kv != null
+                    && kv.verb().equals("lock")
+                    && delayed.contains(kv.dirEnt().key())) {
+                positions.add(position);
+            }
+            TxnOp write = kv == null ? unconditional(operation) : operation;
+            if (write != null) {
+                run.attempt(write);
+            } else if (operation.session() != null) {
+                // The state may ignore the ID's letter case only from this transaction on; see SessionCase.
+                new SessionStore(run.copy())
+                        .destroy(Names.lower(operation.session().session().id()));
+            }
+            delayed.addAll(LostLocks.from(run.copy().takeChanges()).keySet());
+        }
+        return positions;
+    }
+
     /** The state after the operations so far. */
     public StateReader state() {
         return copy == null ? snapshot : copy;
@@ -42,9 +79,12 @@ public final class DryRun {
      */
     public void assume(TxnOp operation) {
         TxnOp write = unconditional(operation);
-        if (write == null) {
-            return;
+        if (write != null) {
+            attempt(write);
         }
+    }
+
+    private void attempt(TxnOp write) {
         try {
             new WriteOperations(copy()).run(write, new TxnResults());
         } catch (CommandRejectedException rejection) {

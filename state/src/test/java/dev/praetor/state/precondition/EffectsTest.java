@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.Seed;
 import dev.praetor.model.history.NameFilter;
+import dev.praetor.model.kv.DirEntry;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.RandomCommands;
 import dev.praetor.state.StateSnapshot;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Compares the declared effects of random commands with what they really change. */
@@ -47,6 +49,12 @@ class EffectsTest {
                             command,
                             Precondition.onKeys(new NameFilter(change.row().key(), false)),
                             before));
+            changes.forEach(KeyTables.KEYS, change -> {
+                if (!holder(change.before()).equals(holder(change.after()))) {
+                    assertContradicts(
+                            command, Precondition.onHolders(List.of(change.row().key()), command), before);
+                }
+            });
             changes.forEach(
                     ConfigTables.ENTRIES,
                     change -> assertContradicts(
@@ -63,6 +71,10 @@ class EffectsTest {
             }
         }
         assertThat(changed).isPositive();
+    }
+
+    private static String holder(@Nullable DirEntry entry) {
+        return entry == null ? "" : entry.session();
     }
 
     private static void assertContradicts(Command command, Precondition precondition, StateSnapshot state) {

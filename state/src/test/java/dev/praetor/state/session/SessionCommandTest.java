@@ -77,7 +77,7 @@ class SessionCommandTest {
         assertThat(machine.row("held").session()).isEmpty();
         assertThat(machine.row("held").lockIndex()).isEqualTo(1);
         assertThat(machine.row("held").raftIndex().modifyIndex()).isEqualTo(machine.index());
-        assertThat(LockDelays.from(machine.changes())).isEqualTo(Map.of(Bytes.of("held"), Duration.ofSeconds(15)));
+        assertThat(LostLocks.from(machine.changes())).isEqualTo(Map.of(Bytes.of("held"), Duration.ofSeconds(15)));
     }
 
     @Test
@@ -101,7 +101,7 @@ class SessionCommandTest {
         machine.key("lock", "held", "v", "s", 0);
         machine.destroy("s");
         assertThat(machine.query(new GetKey(Bytes.of("held")))).isNull();
-        assertThat(LockDelays.from(machine.changes())).containsOnlyKeys(Bytes.of("held"));
+        assertThat(LostLocks.from(machine.changes())).containsOnlyKeys(Bytes.of("held"));
     }
 
     @Test
@@ -109,13 +109,13 @@ class SessionCommandTest {
         machine.create(Machine.session("s", "db1").build());
         machine.key("lock", "k", "v", "s", 0);
         machine.key("unlock", "k", "v", "s", 0);
-        assertThat(LockDelays.from(machine.changes())).isEmpty();
+        assertThat(LostLocks.from(machine.changes())).isEmpty();
         machine.destroy("s");
-        assertThat(LockDelays.from(machine.changes())).isEmpty();
+        assertThat(LostLocks.from(machine.changes())).isEmpty();
         machine.create(Machine.session("t", "db1").lockDelay(Duration.ZERO).build());
         machine.key("lock", "k", "v", "t", 0);
         machine.destroy("t");
-        assertThat(LockDelays.from(machine.changes())).isEmpty();
+        assertThat(LostLocks.from(machine.changes())).isEmpty();
     }
 
     @Test

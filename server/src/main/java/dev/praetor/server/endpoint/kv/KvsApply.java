@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.kv;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.protocol.RpcException;
@@ -9,7 +10,9 @@ import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.LockDelays;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,17 +31,26 @@ public record KvsApply(Proposals proposals, LockDelays lockDelays) implements Ti
             return Reply.failed(new RpcException("Must provide key"));
         }
         KeyPermissions.requireChange(permissions, request.op(), request.dirEnt().key());
-        if (request.op().equals(LOCK)
-                && lockDelays.remaining(request.dirEnt().key()).isPositive()) {
-            return Reply.of(Responses.unshared(false));
-        }
         KVSRequest command = new KVSRequest(
                 request.datacenter(),
                 request.op(),
                 RestoredCas.translate(request.dirEnt(), proposals.state()),
                 Responses.NO_TOKEN);
-        return proposals
-                .by(permissions)
+        return request.op().equals(LOCK) ? acquire(command, permissions) : write(proposals, command, permissions);
+    }
+
+    private Reply<RpcResponse<Boolean>> acquire(KVSRequest command, Permissions permissions) {
+        Bytes key = command.dirEnt().key();
+        return proposals.holding(
+                lockDelays.precondition(List.of(key), new Command(MessageType.KVS, command)),
+                command,
+                held -> lockDelays.remaining(key).isPositive()
+                        ? Reply.of(Responses.unshared(false))
+                        : write(held, command, permissions));
+    }
+
+    private Reply<RpcResponse<Boolean>> write(Proposals target, KVSRequest command, Permissions permissions) {
+        return target.by(permissions)
                 .propose(MessageType.KVS, command, errorPrefix())
                 .map(applied -> RpcResponse.written(responseTo(applied.result(), permissions), applied.index()));
     }

@@ -3,15 +3,24 @@ package dev.praetor.server.endpoint.session;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.CommitListener;
 import dev.praetor.server.endpoint.LockDelays;
+import dev.praetor.state.ChangeSet;
+import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.precondition.Precondition;
+import dev.praetor.state.session.LostLocks;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the lock delay of keys whose session was invalidated (semantics.md 2.9). Each server tracks delays with its
  * own clock; they are not part of snapshots. Written by the apply thread and read by any thread.
  */
-public final class LockDelayTracker implements LockDelays {
+public final class LockDelayTracker implements LockDelays, CommitListener {
 
     private static final Duration MAX_DELAY = Duration.ofSeconds(60);
 
@@ -19,27 +28,57 @@ public final class LockDelayTracker implements LockDelays {
     private final Timers timers;
     private final ConcurrentHashMap<Bytes, Long> deadlines = new ConcurrentHashMap<>();
 
+    /**
+     * The latest state whose delays have started. A state is published before its listeners run, so the published one
+     * can show a free key whose delay is not known here yet.
+     */
+    private volatile @Nullable StateSnapshot tracked;
+
     public LockDelayTracker(Clock clock, Timers timers) {
         this.clock = clock;
         this.timers = timers;
     }
 
-    /**
-     * Prevents a key from being locked for the given delay, capped at one minute. Ignores a delay that is not positive.
-     */
-    public void start(Bytes key, Duration delay) {
-        if (!delay.isPositive()) {
-            return;
+    @Override
+    public void committed(StateSnapshot snapshot, ChangeSet changes) {
+        LostLocks.from(changes).forEach(this::start);
+        tracked = snapshot;
+    }
+
+    /** A follower that catches up from the leader's snapshot may be the next leader, so it keeps its delays. */
+    @Override
+    public void replaced(StateSnapshot snapshot) {
+        StateSnapshot previous = tracked;
+        tracked = snapshot;
+        if (previous != null) {
+            LostLocks.between(previous, snapshot).forEach(this::start);
         }
+    }
+
+    @Override
+    public void restored(StateSnapshot snapshot, Command command) {
+        deadlines.clear();
+        tracked = snapshot;
+    }
+
+    @Override
+    public void discarded() {
+        tracked = null;
+    }
+
+    private void start(Bytes key, Duration delay) {
         Duration applied = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
         Long deadline = clock.nanoTime() + applied.toNanos();
         deadlines.put(key, deadline);
         timers.schedule(applied, () -> deadlines.remove(key, deadline));
     }
 
-    /** Clears all delays after the state has been replaced. */
-    public void clear() {
-        deadlines.clear();
+    @Override
+    public Precondition precondition(List<Bytes> keys, Command command) {
+        Precondition holders = Precondition.onHolders(keys, command);
+        return new Precondition(
+                published -> holders.reliesOn().apply(Objects.requireNonNullElse(tracked, published)),
+                holders.effects());
     }
 
     @Override

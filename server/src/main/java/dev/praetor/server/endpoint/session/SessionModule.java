@@ -14,7 +14,6 @@ import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.session.LockDelays;
 import dev.praetor.state.table.Change;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +30,7 @@ public final class SessionModule implements ServerModule {
 
     @Override
     public void addListeners(CommitListeners listeners) {
-        listeners.add(
-                "lock_delays",
-                (_, changes) -> LockDelays.from(changes).forEach(lockDelays::start),
-                _ -> lockDelays.clear());
+        listeners.add("lock_delays", lockDelays);
         listeners.add("session_ttl", (_, changes) -> startTimers(changes), _ -> {});
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.txn;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
@@ -29,10 +30,14 @@ import dev.praetor.server.endpoint.kv.KeyPermissions;
 import dev.praetor.server.endpoint.kv.RestoredCas;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.precondition.Fact;
+import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.session.GetSession;
 import dev.praetor.state.txn.DryRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +104,55 @@ final class TransactionRules {
         return new Prepared(List.copyOf(prepared), List.copyOf(errors));
     }
 
+    /** Returns what must stay true until a valid transaction is applied. Most transactions rely on nothing. */
+    List<Precondition> preconditions(Command command, List<TxnOp> operations, Permissions permissions) {
+        List<Precondition> preconditions = new ArrayList<>(0);
+        if ((!StoredPermissions.coverWholeCatalog(permissions) || SharedNodeRules.govern(operations))
+                && operations.stream().anyMatch(operation -> operation.kv() == null)) {
+            preconditions.add(Precondition.onCatalog(command));
+        }
+        List<Bytes> keys = operations.stream()
+                .filter(TransactionRules::locks)
+                .map(TransactionRules::key)
+                .toList();
+        if (!keys.isEmpty()) {
+            preconditions.add(lockDelays.precondition(keys, command));
+        }
+        if (mayEndSessionBeforeLock(operations)) {
+            // Which sessions it ends depends on the catalog and on other sessions.
+            preconditions.add(Precondition.on(Fact.SESSIONS));
+        }
+        return preconditions;
+    }
+
+    /** Returns an error for each lock on a key whose holder the transaction itself has ended. */
+    static List<TxnError> ownLockDelays(List<TxnOp> operations, StateSnapshot state) {
+        if (!mayEndSessionBeforeLock(operations)) {
+            return List.of();
+        }
+        return DryRun.delayedLocks(state, operations).stream()
+                .map(position -> new TxnError(position, delayError(key(operations.get(position)))))
+                .toList();
+    }
+
+    private static boolean mayEndSessionBeforeLock(List<TxnOp> operations) {
+        return operations.stream()
+                .dropWhile(operation -> operation.kv() != null)
+                .anyMatch(TransactionRules::locks);
+    }
+
+    private static boolean locks(TxnOp operation) {
+        return operation.kv() != null && operation.kv().verb().equals(LOCK);
+    }
+
+    private static Bytes key(TxnOp operation) {
+        return Objects.requireNonNull(operation.kv()).dirEnt().key();
+    }
+
+    private static String delayError(Bytes key) {
+        return "failed to lock key " + GoQuote.quote(key.array()) + " due to lock delay";
+    }
+
     private static TxnOp withStoredIndex(TxnOp operation, StateSnapshot state) {
         TxnKVOp kv = operation.kv();
         return kv == null
@@ -137,8 +191,7 @@ final class TransactionRules {
         requireKnown(KEY_VERBS, verb, "KV");
         KeyPermissions.requireChange(permissions, verb, entry.key());
         if (verb.equals(LOCK) && lockDelays.remaining(entry.key()).isPositive()) {
-            throw new RpcException(
-                    "failed to lock key " + GoQuote.quote(entry.key().array()) + " due to lock delay");
+            throw new RpcException(delayError(entry.key()));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.txn;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.txn.TxnError;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
@@ -10,13 +11,12 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
-import dev.praetor.server.endpoint.SharedNodeRules;
-import dev.praetor.server.endpoint.StoredPermissions;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.precondition.Precondition;
 import dev.praetor.state.txn.DryRun;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a write transaction atomically. Failed operations are reported in the response and do not fail the call. */
@@ -39,12 +39,12 @@ public final class TxnApply implements TicketedWrite<TxnRequest, TxnResponse> {
     public Reply<RpcResponse<TxnResponse>> call(TxnRequest request, Permissions permissions) {
         TransactionRules.Prepared prepared = rules.prepare(request.ops(), permissions, proposals.state());
         TxnRequest command = new TxnRequest(request.datacenter(), prepared.operations(), Responses.NO_TOKEN);
-        boolean dependsOnCatalog = prepared.errors().isEmpty()
-                && (!StoredPermissions.coverWholeCatalog(permissions) || SharedNodeRules.govern(prepared.operations()))
-                && prepared.operations().stream().anyMatch(operation -> operation.kv() == null);
-        Reply<RpcResponse<TxnResponse>> written = dependsOnCatalog
+        List<Precondition> preconditions = prepared.errors().isEmpty()
+                ? rules.preconditions(new Command(MessageType.TXN, command), prepared.operations(), permissions)
+                : List.of();
+        Reply<RpcResponse<TxnResponse>> written = !preconditions.isEmpty()
                 ? proposals.holding(
-                        Precondition.onCatalog(new Command(MessageType.TXN, command)),
+                        Precondition.allOf(preconditions),
                         request,
                         held -> write(
                                 held, command, rules.prepare(request.ops(), permissions, held.state()), permissions))
@@ -69,8 +69,11 @@ public final class TxnApply implements TicketedWrite<TxnRequest, TxnResponse> {
 
     private static Reply<RpcResponse<TxnResponse>> write(
             Proposals proposals, TxnRequest command, TransactionRules.Prepared prepared, Permissions permissions) {
-        if (!prepared.errors().isEmpty()) {
-            return Reply.of(Responses.unshared(new TxnResponse(null, prepared.errors())));
+        List<TxnError> errors = prepared.errors().isEmpty()
+                ? TransactionRules.ownLockDelays(prepared.operations(), proposals.state())
+                : prepared.errors();
+        if (!errors.isEmpty()) {
+            return Reply.of(Responses.unshared(new TxnResponse(null, errors)));
         }
         if (prepared.operations().stream().anyMatch(TxnApply::returnsStoredData)) {
             // Reject a response that is too large while nothing is written yet.
