@@ -53,7 +53,7 @@ public final class Agent implements AutoCloseable {
         mesh = MeshModule.install(agent, http);
         gracefulLeave = new GracefulLeave(agent, local);
         new SelfDescription(agent, local.stats(), expiry).register(http, local, gracefulLeave);
-        restart = new PlannedRestart(agent, local);
+        restart = new PlannedRestart(agent, local, mesh.certificates());
         restart.register(http.guard());
         new AdoptEndpoint(agent).register(http.guard());
         new DoctorEndpoint(agent.config, agent.tls, agent::pools, agent.clock, agent.timers, features, mesh.proxies())
@@ -158,11 +158,6 @@ public final class Agent implements AutoCloseable {
     /** Returns whether a restart has been announced, also through the API. */
     public boolean isRestarting() {
         return restart.isPlanned();
-    }
-
-    /** Makes {@link #close} save the check results for the next start. */
-    public void keepCheckResults() {
-        restart.keepResults();
     }
 
     /** Returns the metrics of the last complete interval, in the format that SIGUSR1 prints. */

@@ -1,8 +1,12 @@
 package dev.praetor.agent;
 
+import dev.praetor.agent.Lifecycle.Start;
 import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.cluster.ServerArrivals;
+import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.agent.connect.LeafFile;
+import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.handler.agent.Reload;
@@ -12,25 +16,27 @@ import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.TestSpeedup;
+import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.heartbeat.RestartNotice;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.RestartMethods;
+import dev.praetor.server.members.ServerMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The agent's side of a planned restart. It tells the servers, which then keep its node healthy for a while. When the
- * agent stops, it finishes its HTTP requests and saves its check results, from which the next start resumes. If the
- * servers cannot be told, the other steps still run. Thread-safe.
+ * agent stops, it finishes its HTTP requests and saves its leaf certificates and check results, from which the next start
+ * resumes. If the node may fail meanwhile, the results are not saved, but the other steps still run. Thread-safe.
  */
 final class PlannedRestart {
 
@@ -44,13 +50,17 @@ final class PlannedRestart {
     private final AgentContext agent;
     private final LocalComponents local;
 
+    private final MeshCertificates certificates;
     private final AtomicBoolean stopped = new AtomicBoolean();
     private volatile boolean planned;
-    private volatile boolean keepsResults;
 
-    PlannedRestart(AgentContext agent, LocalComponents local) {
+    /** From when the node stays healthy for one window, in seconds since the epoch; 0 if it may fail at any time. */
+    private volatile long windowStart;
+
+    PlannedRestart(AgentContext agent, LocalComponents local, MeshCertificates certificates) {
         this.agent = agent;
         this.local = local;
+        this.certificates = certificates;
     }
 
     /** This is not a parameter of {@code agent/leave}, because an older agent would ignore it and leave. */
@@ -61,16 +71,18 @@ final class PlannedRestart {
     }
 
     void install(HttpListeners listeners) {
+        Path directory = agent.config.node().dataDirectory();
+        if (directory != null) {
+            agent.lifecycle.onStart(Start.DEFINITIONS, () -> certificates.resume(new LeafFile(directory).take()));
+        }
         agent.lifecycle.onStop(Stop.DRAIN, () -> {
-            if (stopped.getAndSet(true)) {
+            if (stopped.getAndSet(true) || !planned) {
                 return;
             }
-            if (planned) {
-                listeners.drain();
-            }
-            ResultFile file = resultFile(agent);
-            if ((planned || keepsResults) && file != null) {
-                file.save(local.finalResults(), agent.clock.wallMillis() / 1000);
+            listeners.drain();
+            if (directory != null) {
+                new ResultFile(directory).save(windowStart == 0 ? List.of() : local.finalResults(), windowStart);
+                new LeafFile(directory).save(certificates.saved());
             }
         });
     }
@@ -91,11 +103,6 @@ final class PlannedRestart {
         return planned;
     }
 
-    /** Makes the stop save the check results, although the restart is not announced. */
-    void keepResults() {
-        keepsResults = true;
-    }
-
     /** Prepares the stop. Never fails, and returns a warning if the servers will not keep the node healthy. */
     Reply<List<String>> announce() {
         planned = true;
@@ -114,7 +121,11 @@ final class PlannedRestart {
 
     /** Returns why the node gets no restart window, or an empty string. */
     private Reply<String> notifyServers() {
+        long now = agent.clock.wallMillis() / 1000;
         if (agent.config.node().server()) {
+            if (isOnlyServer()) {
+                windowStart = now;
+            }
             return Reply.of("a server's node is not kept healthy during a restart");
         }
         if (agent.gossip.created().servers().areConsul()) {
@@ -125,9 +136,20 @@ final class PlannedRestart {
                 agent.config.node().name(),
                 agent.nodeId,
                 new WriteRequest(agent.tokens.ofAgent()));
-        return agent.router
-                .call(RestartMethods.PLAN, notice, Caller.SELF)
-                .map(response -> response.value() ? "" : "the leader does not know this agent as a live member");
+        return agent.router.call(RestartMethods.PLAN, notice, Caller.SELF).map(response -> {
+            if (!response.value()) {
+                return "the leader does not know this agent as a live member";
+            }
+            windowStart = now;
+            return "";
+        });
+    }
+
+    /** While the only server is down, there is no leader that could mark its node as failed. */
+    private boolean isOnlyServer() {
+        return agent.pools().lan().members().stream()
+                .filter(member -> member.status() != MemberStatus.LEFT && ServerMember.of(member) != null)
+                .allMatch(member -> member.name().equals(agent.config.node().name()));
     }
 
     private static String explain(Throwable cause) {
@@ -152,19 +174,27 @@ final class PlannedRestart {
     }
 
     /**
-     * Returns the check results of a recent stop. After one, this blocks until a client agent has found a server, for up
-     * to {@code rpc_hold_timeout}. Its clients are already retrying, and would get errors if it served them sooner.
+     * Returns the check results of a planned restart whose window is still open. After any planned restart, this blocks
+     * until a client agent has found a server, for up to {@code rpc_hold_timeout}. Its clients are already retrying, and
+     * would get errors if it served them sooner.
      */
     static List<SavedResult> resume(AgentContext agent) {
-        ResultFile file = resultFile(agent);
-        List<SavedResult> results = file == null ? null : file.take(agent.clock.wallMillis() / 1000);
-        if (results == null) {
+        Path directory = agent.config.node().dataDirectory();
+        ResultFile file = directory == null ? null : new ResultFile(directory);
+        if (file == null || !file.exists()) {
             return List.of();
         }
         if (!agent.config.node().server()) {
             awaitServer(agent);
         }
-        return results;
+        return file.take(agent.clock.wallMillis() / 1000, window(agent));
+    }
+
+    /** A failed member is removed after its own reconnect timeout, even during a restart. */
+    private static Duration window(AgentContext agent) {
+        Duration window = TestSpeedup.extend(RestartNotice.WINDOW);
+        Duration reconnect = agent.config.get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT);
+        return reconnect.isPositive() && reconnect.compareTo(window) < 0 ? reconnect : window;
     }
 
     private static void awaitServer(AgentContext agent) {
@@ -178,10 +208,5 @@ final class PlannedRestart {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private static @Nullable ResultFile resultFile(AgentContext agent) {
-        Path directory = agent.config.node().dataDirectory();
-        return directory == null ? null : new ResultFile(directory);
     }
 }

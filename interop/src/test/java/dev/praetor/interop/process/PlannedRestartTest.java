@@ -164,6 +164,44 @@ final class PlannedRestartTest {
         }
     }
 
+    @Test
+    void checksStartCriticalAfterAStopThatWasNotAnnounced() {
+        try (TestAgent server = TestAgent.dev(directory)) {
+            List<String> flags = clientOf(server, "-hcl=leave_on_terminate = false");
+            try (TestAgent client = TestAgent.start(directory, flags)) {
+                registerProbe(client);
+                put(client, "agent/check/register", "{\"Name\": \"beat\", \"TTL\": \"1h\"}");
+                put(client, "agent/check/pass/beat", "");
+                assertThat(client.terminate()).isEqualTo(1);
+            }
+            try (TestAgent client = TestAgent.start(directory, flags)) {
+                assertThat(client.get("/v1/agent/checks?filter=Status==passing").body())
+                        .contains("beat")
+                        .doesNotContain("probe");
+            }
+        }
+    }
+
+    @Test
+    void serverSavesNoResultsIfAnotherServerCanFailItsNode() {
+        Path data = directory.resolve("second");
+        try (TestAgent first = TestAgent.durable(directory);
+                TestAgent second = TestAgent.start(
+                        directory,
+                        List.of("-server", "-node=second", "-data-dir=" + data, "-retry-join=" + first.lanAddress()))) {
+            registerProbe(second);
+            put(second, "praetor/restart", "");
+            assertThat(second.awaitExit()).isEqualTo(1);
+            assertThat(data.resolve("check-results.json")).content().doesNotContain("probe");
+        }
+    }
+
+    private void registerProbe(TestAgent agent) {
+        put(agent, "agent/check/register", """
+            {"Name": "probe", "TCP": "127.0.0.1:%d", "Interval": "1000h", "FailuresBeforeCritical": 3, "Status": "passing"}
+            """.formatted(agent.httpPort()));
+    }
+
     private List<String> clientOf(TestAgent server, String... flags) {
         List<String> all = new ArrayList<>(List.of(flags));
         all.addAll(List.of(
@@ -177,10 +215,15 @@ final class PlannedRestartTest {
     @Test
     void serverExitsWithoutLeavingAndSaysThatItsNodeIsNotKept() {
         try (TestAgent server = TestAgent.durable(directory)) {
+            registerProbe(server);
             assertThat(leave(server.url())).contains("Warning: The agent exits without leaving", "a server's node");
 
             assertThat(server.awaitExit()).isEqualTo(1);
             assertThat(server.log()).doesNotContain("starting leave");
+            assertThat(directory.resolve("data/check-results.json"))
+                    .as("the only server's results")
+                    .content()
+                    .contains("probe");
         }
     }
 

@@ -73,8 +73,11 @@ final class TestMesh implements AutoCloseable {
 
     /** Starts an agent and returns at once. Skips the test if there is no Envoy. */
     Node startAgent(String executable, String name, String... flags) {
+        return startAgent(executable, name, freePort(), flags);
+    }
+
+    Node startAgent(String executable, String name, int grpcPort, String... flags) {
         EnvoyBinary.path();
-        int grpcPort = freePort();
         List<String> all = new ArrayList<>(
                 List.of("-node=" + name, "-data-dir=" + directory.resolve(name), "-grpc-port=" + grpcPort));
         all.addAll(List.of(flags));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ final class Leaf {
      * What all leaves share.
      *
      * @param timers runs its tasks in the mailbox
+     * @param saved removes and returns a certificate from before the agent restarted
      * @param dropped called when a leaf is dropped
      */
     record Context(
@@ -52,6 +54,7 @@ final class Leaf {
             Clock clock,
             Timers timers,
             RandomGenerator random,
+            Function<LeafKey, @Nullable SavedLeaf> saved,
             Consumer<LeafKey> dropped) {}
 
     interface Reader {
@@ -132,6 +135,13 @@ final class Leaf {
         return new LeafStatus(key, watched, timeLeft, watched && failures > 0, watched ? rateLimited : 0);
     }
 
+    /** Returns null if there is nothing to save. An agent gets its own certificate when it enrolls. */
+    @Nullable
+    SavedLeaf saved() {
+        IssuedCert valid = valid();
+        return valid == null || key.kind() == LeafKey.Kind.AGENT ? null : new SavedLeaf(key, valid, issuer, due);
+    }
+
     void adopt(IssuedCert issued, IndexedCARoots issuedUnder) {
         accept(issued, issuerOf(issuedUnder));
         advance();
@@ -190,8 +200,24 @@ final class Leaf {
         } else if (now.isBefore(due)) {
             sleep(now, due);
         } else if (roots != null) {
-            sign(roots);
+            resumeOrSign(roots);
         }
+    }
+
+    private void resumeOrSign(IndexedCARoots current) {
+        SavedLeaf saved = context.saved().apply(key);
+        if (saved == null
+                || !saved.issuer().equals(issuerOf(current))
+                || Validity.isPostdated(saved.certificate().validAfter(), now())
+                || !now().isBefore(saved.certificate().validBefore())) {
+            sign(current);
+            return;
+        }
+        certificate = saved.certificate();
+        issuer = saved.issuer();
+        due = saved.due();
+        advance();
+        List.copyOf(readers).forEach(Reader::refresh);
     }
 
     private void sleep(Instant now, Instant until) {

@@ -15,12 +15,16 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +47,9 @@ public final class LeafManager implements AutoCloseable {
 
     private final BoundedCache<LeafKey, Leaf> leaves = new BoundedCache<>(MAX_LEAVES, Long.MAX_VALUE);
 
+    /** The certificates from before a restart that no reader has requested yet. */
+    private final Map<LeafKey, SavedLeaf> unclaimed = new HashMap<>();
+
     private @Nullable Roots followed;
     private boolean closed;
 
@@ -59,7 +66,7 @@ public final class LeafManager implements AutoCloseable {
         this.roots = roots;
         this.permissions = permissions;
         Timers serialized = (delay, task) -> timers.schedule(delay, () -> mailbox.execute(task));
-        this.context = new Leaf.Context(signer, mailbox, clock, serialized, random, this::remove);
+        this.context = new Leaf.Context(signer, mailbox, clock, serialized, random, unclaimed::remove, this::remove);
     }
 
     /**
@@ -89,6 +96,29 @@ public final class LeafManager implements AutoCloseable {
     /** Adopts a certificate that was obtained by other means under the given roots, to renew it when it is due. */
     public void adopt(LeafKey key, IssuedCert certificate, IndexedCARoots issuedUnder) {
         mailbox.execute(() -> leaf(key).adopt(certificate, issuedUnder));
+    }
+
+    /** Returns the certificates that {@link #resume} needs after a restart. */
+    public Reply<List<SavedLeaf>> saved() {
+        return Reply.by(
+                mailbox,
+                () -> Stream.concat(
+                                leaves.values().stream().map(Leaf::saved).filter(Objects::nonNull),
+                                unclaimed.values().stream())
+                        .limit(MAX_LEAVES)
+                        .toList());
+    }
+
+    /**
+     * Uses certificates from before a restart instead of requesting new ones, if they are still valid and from the active
+     * CA. A certificate is part of a proxy's listener, and Envoy drains the connections of a listener that changes.
+     * Must be called before the first read.
+     */
+    public void resume(List<SavedLeaf> saved) {
+        mailbox.execute(() -> {
+            saved.forEach(leaf -> unclaimed.put(leaf.key(), leaf));
+            context.timers().schedule(Leaf.IDLE_LIMIT, unclaimed::clear);
+        });
     }
 
     void measure(Consumer<List<LeafStatus>> meter) {

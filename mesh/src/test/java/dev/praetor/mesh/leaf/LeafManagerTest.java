@@ -21,6 +21,7 @@ import dev.praetor.model.request.QueryMetaCodec;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
@@ -57,18 +59,25 @@ class LeafManagerTest {
             new ManualTimers(clock));
     private final LeafTelemetry telemetry = new LeafTelemetry(metrics, true);
 
-    private final LeafManager manager = new LeafManager(
-            new RootsWatch(listener -> {
-                rootsQueries.add(listener);
-                listener.changed(roots("first"));
-                return () -> rootsQueries.remove(listener);
-            }),
-            telemetry.counting(this::sign),
-            token -> Reply.of(
-                    validTokens.contains(token) ? Permissions.UNLIMITED : new Permissions(Authorizer.nothing(), token)),
-            clock,
-            timers,
-            new Random(1));
+    private String activeRoot = "first";
+    private LeafManager manager = newManager();
+
+    private LeafManager newManager() {
+        return new LeafManager(
+                new RootsWatch(listener -> {
+                    rootsQueries.add(listener);
+                    listener.changed(roots(activeRoot));
+                    return () -> rootsQueries.remove(listener);
+                }),
+                telemetry.counting(this::sign),
+                token -> Reply.of(
+                        validTokens.contains(token)
+                                ? Permissions.UNLIMITED
+                                : new Permissions(Authorizer.nothing(), token)),
+                clock,
+                timers,
+                new Random(1));
+    }
 
     private static final class Received implements Watch.Listener<IssuedCert> {
         final List<IssuedCert> certificates = new ArrayList<>();
@@ -293,6 +302,58 @@ class LeafManagerTest {
         assertThat(read(0, Duration.ZERO)).singleElement().isInstanceOf(Outcome.Failure.class);
         signError = null;
         assertThat(read(0, Duration.ZERO)).singleElement().isInstanceOf(Outcome.Success.class);
+    }
+
+    @Test
+    void restartsKeepACertificateAndItsRenewalTime() throws IOException, InterruptedException {
+        Received before = watch(WEB, "a");
+        Instant due = manager.saved().await().getFirst().due();
+        restart(Duration.ofSeconds(10));
+        restart(Duration.ofSeconds(10));
+
+        Received denied = watch(WEB, "other");
+        assertThat(denied.certificates).isEmpty();
+        assertThat(denied.errors).singleElement().asString().contains("service:write");
+        assertThat(watch(WEB, "b").certificates).isEqualTo(before.certificates);
+        validTokens.add("other");
+        timers.advance(TTL);
+        assertThat(requests).hasSize(2).endsWith(due);
+    }
+
+    @Test
+    void savedCertificateIsReplacedAfterALaterRotation() throws IOException, InterruptedException {
+        watch(WEB, "a");
+        restart(Duration.ofSeconds(10));
+        Received web = watch(WEB, "a");
+        rootsQueries.getFirst().changed(roots("second"));
+        timers.advance(RenewalSchedule.ROTATION_WINDOW);
+        assertThat(web.certificates).hasSize(2).hasSameSizeAs(requests);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"second, PT10S", "first, PT71H", "first, PT73H", "first, -PT24H"})
+    void savedCertificateIsNotUsedIfRotatedDueOrInvalid(String root, Duration downtime)
+            throws IOException, InterruptedException {
+        Received before = watch(WEB, "a");
+        activeRoot = root;
+        restart(downtime);
+        assertThat(watch(WEB, "a").certificates).hasSize(1).isNotEqualTo(before.certificates);
+    }
+
+    @Test
+    void dropsASavedCertificateThatNobodyRequests() throws IOException, InterruptedException {
+        watch(WEB, "a");
+        restart(Duration.ofSeconds(10));
+        timers.advance(Leaf.IDLE_LIMIT);
+        assertThat(manager.saved().await()).isEmpty();
+    }
+
+    private void restart(Duration downtime) throws IOException, InterruptedException {
+        List<SavedLeaf> saved = manager.saved().await();
+        manager.close();
+        clock.stepWall(downtime);
+        manager = newManager();
+        manager.resume(saved);
     }
 
     private Received watch(LeafKey key, String token) {

@@ -1,6 +1,5 @@
 package dev.praetor.agent.local;
 
-import dev.praetor.base.time.TestSpeedup;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
@@ -12,18 +11,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries check results from an agent that stops to its next start. The file is outside {@code checks/}, where Consul and
- * earlier releases would take it for a definition. The methods block, and only log their errors.
+ * Carries check results across a planned restart. They apply only within the restart window, while the catalog still
+ * shows them. Afterward the node may have failed, and a saved result would return a dead instance to discovery.
+ *
+ * <p>The file is outside {@code checks/}, where Consul and earlier releases would take it for a definition. The methods
+ * block, and only log their errors.
  */
 public final class ResultFile {
-
-    /** Older results say too little about a service's health. */
-    public static final Duration MAX_AGE = Duration.ofMinutes(1);
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
@@ -33,6 +31,12 @@ public final class ResultFile {
         file = dataDirectory.resolve("check-results.json");
     }
 
+    /** Returns whether the agent last stopped for a planned restart. */
+    public boolean exists() {
+        return Files.exists(file);
+    }
+
+    /** Saves results with the time of the announcement, which is no later than the start of the window. */
     public void save(List<SavedResult> results, long wallSeconds) {
         try {
             PrivateFiles.write(
@@ -45,22 +49,22 @@ public final class ResultFile {
     /**
      * Reads and deletes the file, so that a start after a later crash does not use it again.
      *
-     * @return null unless the agent has stopped recently. An agent without checks has an empty list
+     * @return no results unless the window is still open
      */
-    public @Nullable List<SavedResult> take(long wallSeconds) {
+    public List<SavedResult> take(long wallSeconds, Duration window) {
         try {
             byte[] content = Files.readAllBytes(file);
             Files.delete(file);
             SavedResults saved = JsonReader.decode(content, SavedResultsCodec.INSTANCE, JsonMode.LENIENT);
-            long age = Math.abs(wallSeconds - saved.savedAt());
-            return age <= TestSpeedup.extend(MAX_AGE).toSeconds()
+            long age = wallSeconds - saved.savedAt();
+            return age >= 0 && age < window.toSeconds()
                     ? Objects.requireNonNullElse(saved.results(), List.of())
-                    : null;
+                    : List.of();
         } catch (NoSuchFileException absent) {
-            return null;
+            return List.of();
         } catch (IOException | JsonException cause) {
             warn("failed to read the saved check results; the checks start critical", cause);
-            return null;
+            return List.of();
         }
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of a {@link ResultFile}.
  *
- * @param savedAt in seconds since the epoch
+ * @param savedAt when the restart was announced, in seconds since the epoch
  */
 @GoStruct("savedResults")
 public record SavedResults(long savedAt, @Nullable List<SavedResult> results) {}

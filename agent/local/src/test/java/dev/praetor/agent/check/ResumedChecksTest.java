@@ -1,5 +1,6 @@
 package dev.praetor.agent.check;
 
+import static dev.praetor.model.heartbeat.RestartNotice.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.local.CheckTypes;
@@ -149,18 +150,22 @@ class ResumedChecksTest {
     }
 
     @Test
-    void savedResultsAreUsedOnceAndOnlyWhileRecent(@TempDir Path directory) throws IOException {
+    void savedResultsAreUsedOnceAndOnlyWithinTheWindow(@TempDir Path directory) throws IOException {
         ResultFile file = new ResultFile(directory);
         List<SavedResult> results = List.of(new SavedResult("x", "web", "ttl", "passing", "fine", 7));
 
         file.save(results, 1000);
-        assertThat(file.take(1060)).isEqualTo(results);
-        assertThat(file.take(1060)).isNull();
+        assertThat(file.take(1029, WINDOW)).isEqualTo(results);
+        assertThat(file.take(1029, WINDOW)).isEmpty();
 
         file.save(results, 1000);
-        assertThat(file.take(1061)).isNull();
+        assertThat(file.take(1030, WINDOW)).isEmpty();
+        file.save(results, 1000);
+        assertThat(file.take(990, WINDOW))
+                .as("the clock went back, so the age is unknown")
+                .isEmpty();
 
         Files.writeString(directory.resolve("check-results.json"), "{\"SavedAt\": 10");
-        assertThat(file.take(10)).isNull();
+        assertThat(file.take(10, WINDOW)).isEmpty();
     }
 }

@@ -9,10 +9,14 @@ import dev.praetor.mesh.leaf.LeafManager;
 import dev.praetor.mesh.leaf.LeafSigner;
 import dev.praetor.mesh.leaf.LeafTelemetry;
 import dev.praetor.mesh.leaf.RootsWatch;
+import dev.praetor.mesh.leaf.SavedLeaf;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.settings.QueryTimes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +78,29 @@ public final class MeshCertificates implements AutoCloseable {
     /** Reads a certificate of any kind. */
     public Reply<IssuedCert> read(LeafKey key, QueryOptions options) {
         return leaves().read(key, options.token(), options.minQueryIndex(), times.of(options.maxQueryTime()));
+    }
+
+    /** See {@link LeafManager#resume}. */
+    public void resume(List<SavedLeaf> saved) {
+        if (!saved.isEmpty()) {
+            leaves().resume(saved);
+        }
+    }
+
+    /** Returns the certificates to keep across a restart. Blocks briefly. */
+    public List<SavedLeaf> saved() {
+        try {
+            return isStarted() ? leaves().saved().await() : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
+    }
+
+    private synchronized boolean isStarted() {
+        return started != null;
     }
 
     private synchronized Started start() {

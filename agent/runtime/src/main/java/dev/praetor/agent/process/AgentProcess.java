@@ -327,12 +327,7 @@ public final class AgentProcess {
         return switch (mode.departure()) {
             case NONE -> mode.code() == 0 && agent.isRestarting() ? ShutdownMode.plannedRestart() : mode;
             case LEAVE -> leave(agent) ? mode : ShutdownMode.now(1);
-            case STAY -> {
-                if (!agent.startupConfig().node().server()) {
-                    agent.keepCheckResults();
-                }
-                yield mode;
-            }
+            case STAY -> mode;
             case PLANNED_RESTART -> {
                 try {
                     var _ = agent.announceRestart().awaitOutcome();
