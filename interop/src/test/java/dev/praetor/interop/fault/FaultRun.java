@@ -12,6 +12,7 @@ import dev.praetor.interop.fault.nemesis.Nemeses;
 import dev.praetor.interop.fault.nemesis.Nemesis;
 import dev.praetor.interop.fault.workload.AgentWithoutGossip;
 import dev.praetor.interop.fault.workload.CheckResult;
+import dev.praetor.interop.fault.workload.LockedJobs;
 import dev.praetor.interop.fault.workload.TimelineWorkload;
 import dev.praetor.interop.fault.workload.Workload;
 import java.io.IOException;
@@ -41,7 +42,11 @@ record FaultRun(String title, Layout layout, List<String> faults, long seed) {
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(3);
 
     /** The result of a run. */
-    record Result(CheckResult checkResult, List<String> timelineViolations, List<String> agentViolations) {}
+    record Result(
+            CheckResult checkResult,
+            List<String> timelineViolations,
+            List<String> agentViolations,
+            List<String> jobViolations) {}
 
     /** Runs the test and prints a report. */
     Result run(Path directory) throws IOException {
@@ -50,11 +55,16 @@ record FaultRun(String title, Layout layout, List<String> faults, long seed) {
         assertThat(faults).as("the faults for %s", title).isNotEmpty().isSubsetOf(Nemeses.namesFor(layout));
         List<Duration> recoveries = new ArrayList<>();
         try (Cluster cluster = Cluster.start(withJvmOptions().with("agentless { agent_api = true }"), directory);
+                LockedJobs jobs = layout.servers() > 1 ? new LockedJobs(cluster, directory) : null;
                 AgentWithoutGossip agent = layout.servers() > 1 ? new AgentWithoutGossip(cluster) : null;
                 Workload workload = Workload.start(cluster, random.split());
                 TimelineWorkload timeline =
                         layout.servers() > 1 ? TimelineWorkload.start(cluster, random.split()) : null) {
             workload.startAgentless(random.split());
+            if (layout.servers() > 1) {
+                // With a generator of their own, the writers do not change which faults a seed selects.
+                workload.startJavaWriters(new SplittableRandom(~seed));
+            }
             Settings.require(
                     !layout.faultyDisks() || cluster.controlsDisks()
                             ? ""
@@ -69,10 +79,12 @@ record FaultRun(String title, Layout layout, List<String> faults, long seed) {
             }
             workload.stop();
             List<String> timelineViolations = timeline == null ? List.of() : timeline.evaluate();
+            List<String> jobViolations = jobs == null ? List.of() : jobs.evaluate();
             CheckResult checkResult = workload.evaluate();
             report(checkResult, recoveries);
             cluster.requireEqualReplicas(cluster.servers());
-            return new Result(checkResult, timelineViolations, agent == null ? List.of() : agent.violations());
+            return new Result(
+                    checkResult, timelineViolations, agent == null ? List.of() : agent.violations(), jobViolations);
         }
     }
 

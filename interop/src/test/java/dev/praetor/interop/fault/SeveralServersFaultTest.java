@@ -81,6 +81,7 @@ final class SeveralServersFaultTest {
                 .isEmpty();
         assertThat(result.timelineViolations()).isEmpty();
         assertThat(result.agentViolations()).isEmpty();
+        assertThat(result.jobViolations()).isEmpty();
         assertThat(result.checkResult().undecided())
                 .isLessThanOrEqualTo(result.checkResult().parts() / 20);
     }

@@ -4,6 +4,7 @@ import dev.praetor.interop.agent.Executable;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,13 @@ public final class ServerProcess implements Closeable {
 
     public SocketAddress http() {
         return host.http();
+    }
+
+    /** Returns the HTTP address for the Java client and the commands. */
+    public String url() {
+        return http() instanceof InetSocketAddress tcp
+                ? "http://" + address() + ":" + tcp.getPort()
+                : host.httpSetting();
     }
 
     /** Returns the data directory as the test process sees it. */

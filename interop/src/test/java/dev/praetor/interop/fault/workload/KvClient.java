@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KvClient implements Client {
 
-    private static final int KEYS = 3;
+    static final int KEYS = 3;
 
     private final int number;
     private final Connections connections;

@@ -25,6 +25,7 @@ public final class Workload implements AutoCloseable {
     private static final Duration PART_LIMIT = Duration.ofSeconds(20);
     private static final Duration FINAL_LIMIT = Duration.ofSeconds(60);
     private static final Duration PAUSE = Duration.ofMillis(2);
+    private static final Duration JAVA_PAUSE = Duration.ofMillis(100);
     private static final Duration AGENTLESS_PAUSE = Duration.ofMillis(100);
 
     private final Cluster cluster;
@@ -32,6 +33,7 @@ public final class Workload implements AutoCloseable {
     private final Groups groups = new Groups("group", 3);
     private final Groups locks = new Groups("lock", 2);
     private final List<KvClient> kvClients = new ArrayList<>();
+    private final List<JavaWriter> javaWriters = new ArrayList<>();
     private final List<LockClient> lockClients = new ArrayList<>();
     private final List<AppendClient> appendClients = new ArrayList<>();
     private final ClientThreads threads = new ClientThreads();
@@ -77,8 +79,18 @@ public final class Workload implements AutoCloseable {
         threads.start(agentless, AGENTLESS_PAUSE);
     }
 
+    /** Adds three writers that use the Java client with the addresses of all servers. */
+    public void startJavaWriters(SplittableRandom random) {
+        for (int count = 0; count < 3; count++) {
+            JavaWriter writer = new JavaWriter(clients().size(), cluster, random.split(), groups, tally);
+            javaWriters.add(writer);
+            threads.start(writer, JAVA_PAUSE);
+        }
+    }
+
     private List<Client> clients() {
         List<Client> clients = new ArrayList<>(kvClients);
+        clients.addAll(javaWriters);
         clients.addAll(lockClients);
         clients.addAll(appendClients);
         if (agentless != null) {
@@ -104,6 +116,9 @@ public final class Workload implements AutoCloseable {
     public CheckResult evaluate() {
         stop();
         List<String> violations = new ArrayList<>(threads.failures());
+        for (JavaWriter writer : javaWriters) {
+            retryUntil(writer::step, violations, "the Java client cannot write");
+        }
         KvClient reader = kvClients.getFirst();
         for (String group : groups.all()) {
             retryRead(violations, "group " + group, () -> reader.readAll(group));
@@ -114,6 +129,7 @@ public final class Workload implements AutoCloseable {
         }
         List<Operation<KvCall, KvResponse>> history = new ArrayList<>();
         kvClients.forEach(client -> history.addAll(client.history()));
+        javaWriters.forEach(writer -> history.addAll(writer.history()));
         List<Operation<KvCall, KvResponse>> withDefaultReads = new ArrayList<>(history);
         kvClients.forEach(client -> withDefaultReads.addAll(client.defaultReads()));
         Linearizability<KvModel.State, KvCall, KvResponse> keys = new Linearizability<>(new KvModel(), PART_LIMIT);
@@ -160,10 +176,14 @@ public final class Workload implements AutoCloseable {
     }
 
     private static void retryRead(List<String> violations, String description, BooleanSupplier read) {
+        retryUntil(read, violations, description + " cannot be read");
+    }
+
+    private static void retryUntil(BooleanSupplier succeeds, List<String> violations, String failure) {
         long deadline = System.nanoTime() + FINAL_LIMIT.toNanos();
-        while (!read.getAsBoolean()) {
+        while (!succeeds.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                violations.add(description + " cannot be read when all faults are over");
+                violations.add(failure + " when all faults are over");
                 return;
             }
         }
