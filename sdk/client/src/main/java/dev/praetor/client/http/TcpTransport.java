@@ -59,7 +59,15 @@ final class TcpTransport implements Transport {
      * The JDK's client does not say when it starts to send. But it needs the body's length for the headers, and asks for
      * it once it has a connection.
      */
-    private record GatedBody(Request request, SendGate gate) implements HttpRequest.BodyPublisher {
+    private static final class GatedBody implements HttpRequest.BodyPublisher {
+
+        private final Request request;
+        private final SendGate gate;
+
+        GatedBody(Request request, SendGate gate) {
+            this.request = request;
+            this.gate = gate;
+        }
 
         @Override
         public long contentLength() {

@@ -18,14 +18,12 @@ import dev.praetor.client.watch.WatchLoop;
 import dev.praetor.client.watch.WatchLoopListener;
 import dev.praetor.client.watch.WatchQuery;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Predicate;
 
 /**
  * Keeps a service registered with one agent. A blocking query returns as soon as the agent loses the service, which
@@ -60,7 +58,8 @@ final class AgentRegistration implements WatchLoopListener {
     /** The agent syncs a service with the token that registered it, so a new token needs a new registration. */
     private final Runnable tokenChanged = this::registerWithNewToken;
 
-    private final Set<Heartbeat> pendingHeartbeats = new HashSet<>();
+    /** The path of each heartbeat that may still be resent. */
+    private final IdentityHashMap<CompletableFuture<?>, String> pendingHeartbeats = new IdentityHashMap<>();
 
     private Agents agent;
     private WatchLoop loop;
@@ -70,8 +69,6 @@ final class AgentRegistration implements WatchLoopListener {
     private boolean registering;
     private boolean watching;
     private boolean stopped;
-
-    private record Heartbeat(int check, boolean passing, CompletableFuture<AgentResponse> call) {}
 
     /**
      * @param previouslyRegistered whether the service was previously registered with another agent
@@ -277,8 +274,7 @@ final class AgentRegistration implements WatchLoopListener {
     }
 
     private void report(int index, boolean passing, String output) {
-        String path =
-                "/v1/agent/check/" + (passing ? "pass" : "fail") + "/" + Request.encode(definition.checkId(index));
+        String path = heartbeatPath(index, passing);
         // A silent server gets at most one interval, so that the next one is reached within the TTL.
         Duration round = definition
                 .checks()
@@ -289,10 +285,10 @@ final class AgentRegistration implements WatchLoopListener {
         Calls calls = new Calls(hurry ? agent.withTimeout(round) : agent);
         Request put =
                 output.isEmpty() ? Request.put(path, "") : Request.put(path, "").with("note", output);
-        cancelHeartbeats(older -> older.check() == index && older.passing() != passing);
-        pendingHeartbeats.removeIf(older -> older.call().isDone());
+        cancelHeartbeats(heartbeatPath(index, !passing));
         CompletableFuture<AgentResponse> call = calls.begin(put, RetryPolicy.ALWAYS);
-        pendingHeartbeats.add(new Heartbeat(index, passing, call));
+        pendingHeartbeats.keySet().removeIf(CompletableFuture::isDone);
+        pendingHeartbeats.put(call, path);
         Futures.whenDone(call, (response, failure) -> {
             if (response != null && response.status() == 404) {
                 register();
@@ -300,10 +296,16 @@ final class AgentRegistration implements WatchLoopListener {
         });
     }
 
-    private void cancelHeartbeats(Predicate<Heartbeat> outdated) {
-        pendingHeartbeats.stream()
-                .filter(outdated)
-                .forEach(heartbeat -> heartbeat.call().cancel(true));
+    private String heartbeatPath(int index, boolean passing) {
+        return "/v1/agent/check/" + (passing ? "pass" : "fail") + "/" + Request.encode(definition.checkId(index));
+    }
+
+    private void cancelHeartbeats(String outdatedPath) {
+        pendingHeartbeats.forEach((call, path) -> {
+            if (path.equals(outdatedPath)) {
+                call.cancel(true);
+            }
+        });
     }
 
     @Override
@@ -327,7 +329,7 @@ final class AgentRegistration implements WatchLoopListener {
     void stop() {
         stopped = true;
         attempt.cancel(true);
-        cancelHeartbeats(heartbeat -> true);
+        pendingHeartbeats.forEach((call, path) -> call.cancel(true));
         agent.exchanges().token().removeListener(tokenChanged);
         loop.stop();
     }
