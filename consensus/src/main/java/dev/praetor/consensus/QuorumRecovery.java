@@ -1,6 +1,7 @@
 package dev.praetor.consensus;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.recovery.ForcedPeers;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryDecision;
 import dev.praetor.state.StateSnapshot;
@@ -35,7 +36,19 @@ public interface QuorumRecovery {
      */
     Reply<Void> adopt(RecoveryDecision decision);
 
-    /** Stops this member for good, because the cluster was recovered without it. Blocks. */
+    /**
+     * Moves this member to the generation that another server's {@code peers.json} has started. Blocks.
+     *
+     * @throws IllegalStateException if the member's generation is not lower; nothing was changed
+     */
+    void adopt(ForcedPeers peers);
+
+    /** Lets this member continue beside a later generation, whose handshakes then no longer suspend its elections. */
+    void dispute(String newerCluster);
+
+    boolean isDisputed(String newerCluster);
+
+    /** Stops this member until an operator intervenes, because the cluster was recovered without it. Blocks. */
     void retire(String newerCluster);
 
     /**

@@ -5,6 +5,7 @@ import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.storage.RecoveryFiles;
 import dev.praetor.model.recovery.RecoveryDecision;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * The package {@code dev.praetor.server.recovery} has the design note. Loaded before Raft starts. Thread-safe.
  */
 final class Generation {
-    /** The term of a fenced member. No election can follow it. */
-    static final long FENCED_TERM = Long.MAX_VALUE;
-
     /**
      * A member that has not run for this long was paused, and the cluster may have been recovered meanwhile. The value
      * must be shorter than a recovery takes, and much longer than the interval between calls of {@link #tick}.
@@ -51,7 +49,7 @@ final class Generation {
      */
     Generation(
             JRaftSettings settings,
-            long term,
+            boolean wasRetired,
             RecoveryFiles.@Nullable Stored stored,
             LongSupplier snapshotIndex,
             FatalErrorHandler fatal) {
@@ -59,7 +57,7 @@ final class Generation {
         this.snapshotIndex = snapshotIndex;
         this.fatal = fatal;
         files = new RecoveryFiles(settings.directory(), fatal);
-        if (files.isSuperseded() || term == FENCED_TERM) {
+        if (wasRetired) {
             throw new ConsensusStartException(retirementMessage(), null);
         }
         recovery = stored;
@@ -67,9 +65,11 @@ final class Generation {
     }
 
     private String retirementMessage() {
-        return "the cluster was recovered from lost quorum without this server, so its data is out of date; empty its"
-                + " data directory "
-                + settings.directory().toAbsolutePath().getParent() + " and start it again to join as a new server";
+        Path directory = settings.directory().toAbsolutePath();
+        return "the cluster was recovered from lost quorum without this server, which has kept its own data; to set"
+                + " that aside and rejoin, create the empty file " + directory.resolve("repair") + ", or empty its"
+                + " data directory " + directory.getParent() + " to join as a new server. To keep its data instead, see"
+                + " docs/operate/failures/split-cluster.md#abandon-a-recovery";
     }
 
     /**
@@ -179,14 +179,14 @@ final class Generation {
         recovery = stored;
     }
 
-    /** Drops the decision of a member whose log is gone or was rewritten from {@code peers.json}. */
+    /** Drops the decision of a member whose log is gone, or that {@code peers.json} has moved to a later generation. */
     synchronized void forget() {
         files.delete();
         recovery = null;
     }
 
     /**
-     * Stops this member for good. A marker file keeps it from starting again, even if no survivor is reachable then.
+     * Stops this member. A marker file keeps it from starting with its data, even if no survivor is reachable then.
      */
     synchronized void retire(String newerCluster) {
         retired = true;

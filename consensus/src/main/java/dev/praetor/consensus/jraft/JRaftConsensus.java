@@ -119,7 +119,7 @@ public final class JRaftConsensus implements Consensus {
             Timers timers,
             RaftObserver observer,
             FatalErrorHandler fatal) {
-        Startup startup = Startup.run(settings, state, listener, this::snapshotIndex, fatal);
+        Startup startup = Startup.run(settings, this::snapshotIndex, fatal);
         RaftFiles files = startup.files();
         String id = settings.self().id();
         events = Executors.newSingleThreadExecutor(
@@ -148,8 +148,10 @@ public final class JRaftConsensus implements Consensus {
         cluster = files.cluster;
         generation = startup.generation();
         repair = new Repair(files, network, timers, listener, fatal);
+        PeersRecovery peers = startup.peers();
+        meta.campaignOnlyIf(() -> repair.isIntact() && peers.isConfigured());
         RaftTransport transport = new FilteredTransport(
-                network, kind -> generation.allows(kind, System.nanoTime()) && repair.allows(kind));
+                network, kind -> generation.allows(kind, System.nanoTime()) && repair.allows(kind) && peers.isConfigured());
         bootstrapVoters = files.isNew()
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();
@@ -173,7 +175,7 @@ public final class JRaftConsensus implements Consensus {
         node = new NodeImpl(ReplicatorWakeUps.group(), self);
         log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);
         snapshots = new SnapshotSchedule(settings, node, machine, files, timers, observer);
-        forks = new ForkGuard(node, self, files, repair, feed::latest, generation::isAwaitingSnapshot);
+        forks = new ForkGuard(node, self, files, repair, feed::latest, generation::isAwaitingSnapshot, peers::isJoining);
         membership = new Membership(node, settings.self(), addresses);
         transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);
         catchUp = new CatchUp(node, timers, settings.electionTimeout());
@@ -209,8 +211,20 @@ public final class JRaftConsensus implements Consensus {
                     null);
         }
         ReadIndexService.stop(node);
+        recovery = new JRaftRecovery(
+                this,
+                settings,
+                node,
+                proposer::append,
+                generation,
+                peers,
+                cluster,
+                transport,
+                new LoggedState(log, directory, state.schema(), machine),
+                forks);
         try {
             Identities.verify(settings, files, members(), fatal);
+            recovery.applyPeersFile();
         } catch (ConsensusStartException rejected) {
             close();
             throw rejected;
@@ -218,16 +232,6 @@ public final class JRaftConsensus implements Consensus {
         PrivateFiles.restrictTree(directory);
         snapshots.start();
         repair.start(this::hasCaughtUp);
-        recovery = new JRaftRecovery(
-                this,
-                settings,
-                node,
-                proposer::append,
-                generation,
-                cluster,
-                transport,
-                new LoggedState(log, directory, state.schema(), machine),
-                forks);
         recovery.start();
         stalls.start();
         handover.start();
@@ -320,7 +324,7 @@ public final class JRaftConsensus implements Consensus {
 
     @Override
     public void repair(String reason) {
-        repair.request(reason, "");
+        repair.request(reason);
     }
 
     @Override
@@ -397,7 +401,7 @@ public final class JRaftConsensus implements Consensus {
         if (!generation.writes().isOpen()) {
             return generation.writes().defer(() -> apply(command, expectedTerm));
         }
-        if (isDeposed() || disk.isBypassed() || (generation.isLeadingRecovery() && !recovery.skipLostIndexes())) {
+        if (isDeposed() || disk.isBypassed() || (recovery.mustSkipIndexes() && !recovery.skipLostIndexes())) {
             return Reply.of(Submission.NotAccepted.NOT_LEADER);
         }
         if (disk.rejectsWrites()) {

@@ -9,6 +9,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.CommandCodec;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.ConsensusStartException;
 import dev.praetor.consensus.Forks;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Member;
@@ -18,14 +19,21 @@ import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftMessage;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
+import dev.praetor.consensus.jraft.storage.RecoveryFiles;
+import dev.praetor.consensus.jraft.storage.Remedies;
 import dev.praetor.model.recovery.ClusterIds;
+import dev.praetor.model.recovery.ForcedPeers;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryDecision;
+import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.modules.MessageType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -34,16 +42,19 @@ import org.slf4j.LoggerFactory;
 /** Recovers a running JRaft member from lost quorum. Thread-safe; changes of generation hold this object's lock. */
 final class JRaftRecovery implements QuorumRecovery {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
+    private static final Command SKIP_LOST_INDEXES = new Command(MessageType.RESTORE, RestoreRequest.RECOVERY);
 
     private final Consensus consensus;
     private final JRaftSettings settings;
     private final NodeImpl node;
     private final Consumer<byte[]> append;
     private final Generation generation;
+    private final PeersRecovery peers;
     private final ClusterIdentity cluster;
     private final RaftTransport transport;
     private final LoggedState logged;
     private final Forks forks;
+    private final Set<String> disputed = ConcurrentHashMap.newKeySet();
 
     /** The term in which this process last proposed to skip the lost indexes. */
     @GuardedBy("this")
@@ -55,6 +66,7 @@ final class JRaftRecovery implements QuorumRecovery {
             NodeImpl node,
             Consumer<byte[]> append,
             Generation generation,
+ PeersRecovery peers,
             ClusterIdentity cluster,
             RaftTransport transport,
             LoggedState logged,
@@ -64,21 +76,41 @@ final class JRaftRecovery implements QuorumRecovery {
         this.node = node;
         this.append = append;
         this.generation = generation;
+ this.peers = peers;
         this.cluster = cluster;
         this.transport = transport;
         this.logged = logged;
         this.forks = forks;
     }
 
+    /** Call once Raft has read its log, before {@link #start}. */
+    synchronized void applyPeersFile() {
+        if (peers.isConfigured()) {
+            return;
+        }
+        try {
+            peers.start(node, transport, position());
+        } catch (IOException cause) {
+            throw new ConsensusStartException("recovery failed: " + Remedies.describe(cause), cause);
+        }
+    }
+
     /** Call once Raft has started. Resumes a recovery that a restart interrupted. */
     void start() {
-        cluster.onNewerGeneration(generation::suspect);
+        cluster.onNewerGeneration(later -> {
+            if (!isDisputed(later)) {
+                generation.suspect();
+            }
+        });
         // Elections are suspended at startup so that lost servers do not elect a leader. Once there is a leader, that
         // would only delay a failover.
         AtomicBoolean seenLeader = new AtomicBoolean();
         consensus.onLeadership(leadership -> {
             if (!leadership.leaderId().isEmpty() && !seenLeader.getAndSet(true)) {
                 generation.allowElections();
+            }
+            if (peers.mustSkipIndexes()) {
+                skipLostIndexes();
             }
         });
         if (settings.guardedStart() && isSoleVoterWithPeers()) {
@@ -119,7 +151,7 @@ final class JRaftRecovery implements QuorumRecovery {
                 (contact >= 0 && contact < timeout) || consensus.disk().isBypassed()
                         ? consensus.leadership().leaderId()
                         : "",
-                generation.decision());
+                generation.decision(), peers.peers(), forks.evidence());
     }
 
     @Override
@@ -137,10 +169,7 @@ final class JRaftRecovery implements QuorumRecovery {
 
     @Override
     public synchronized Reply<Void> adopt(RecoveryDecision decision) {
-        if (!ClusterIds.supersedes(decision.cluster(), cluster.name())) {
-            throw new IllegalStateException(
-                    "cluster " + decision.cluster() + " is not a later generation of " + cluster.name());
-        }
+        requireLater(decision.cluster());
         if (node.getLastLogIndex() > decision.lastIndex()) {
             throw new IllegalStateException("this server's Raft log has grown beyond index " + decision.lastIndex()
                     + " since the recovery was planned");
@@ -150,6 +179,7 @@ final class JRaftRecovery implements QuorumRecovery {
             throw new IllegalStateException("this server's Raft data is damaged, so it cannot lead a recovery");
         }
         generation.begin(decision);
+        peers.forget();
         cluster.advance(decision.cluster());
         transport.disconnectAll();
         if (node.isLeader()) {
@@ -161,6 +191,22 @@ final class JRaftRecovery implements QuorumRecovery {
                 .addKeyValue("leader", decision.leader())
                 .log("recovering from lost quorum");
         return generation.isLeadingRecovery() ? lead(decision) : Reply.done();
+    }
+
+    @Override
+    public synchronized void adopt(ForcedPeers forced) {
+        requireLater(forced.cluster());
+        try {
+            peers.adopt(node, transport, forced);
+        } catch (IOException cause) {
+            consensus.halt("cannot rejoin the recovered cluster: " + Remedies.describe(cause));
+        }
+    }
+
+    private void requireLater(String id) {
+        if (!ClusterIds.supersedes(id, cluster.name())) {
+            throw new IllegalStateException("cluster " + id + " is not a later generation of " + cluster.name());
+        }
     }
 
     private Reply<Void> lead(RecoveryDecision decision) {
@@ -185,20 +231,40 @@ final class JRaftRecovery implements QuorumRecovery {
                 .then(_ -> Reply.done());
     }
 
+    /** Returns whether a write must be preceded by {@link #skipLostIndexes}. Does not block. */
+    boolean mustSkipIndexes() {
+        return generation.isLeadingRecovery() || peers.mustSkipIndexes();
+    }
+
     /**
      * Proposes the command that skips the indexes of lost writes, once per term, while this member leads a recovery. It
-     * must precede every other write, so that none reuses such an index. The recovery's snapshots discard the entry, so
-     * no other server has to apply it.
+     * must precede every other write, so that none reuses such an index.
      *
      * @return false if this member does not lead yet
      */
     synchronized boolean skipLostIndexes() {
         Leadership leadership = consensus.leadership();
-        if (leadership.leading() && skippedInTerm != leadership.term() && generation.isLeadingRecovery()) {
-            append.accept(CommandCodec.encode(Recovery.SKIP_LOST_INDEXES));
+        if (leadership.leading() && skippedInTerm != leadership.term() && mustSkipIndexes()) {
+            append.accept(CommandCodec.encode(SKIP_LOST_INDEXES));
             skippedInTerm = leadership.term();
         }
         return leadership.leading();
+    }
+
+    @Override
+    public void dispute(String newerCluster) {
+        if (disputed.add(newerCluster)) {
+            LOG.atError()
+                    .addKeyValue("cluster", newerCluster)
+                    .log("other servers were recovered with peers.json, but this server's cluster has a leader; both"
+                            + " sides keep their data until you choose one (see"
+                            + " docs/operate/failures/split-cluster.md#choose-a-side)");
+        }
+    }
+
+    @Override
+    public boolean isDisputed(String newerCluster) {
+        return disputed.contains(newerCluster);
     }
 
     @Override
@@ -218,7 +284,7 @@ final class JRaftRecovery implements QuorumRecovery {
                 .setServerId(peer)
                 .setPeerId(peer)
                 .setPreVote(false)
-                .setTerm(Generation.FENCED_TERM)
+                .setTerm(RecoveryFiles.FENCED_TERM)
                 .setLastLogTerm(0)
                 .setLastLogIndex(0)
                 .build();

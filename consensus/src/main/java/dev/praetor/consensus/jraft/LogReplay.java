@@ -4,10 +4,7 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import dev.praetor.consensus.CommandCodec;
-import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.jraft.storage.RocksLog;
-import dev.praetor.state.Applied;
-import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
 import java.io.IOException;
@@ -21,15 +18,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory names the log in errors
  * @param wanted selects the commands to apply
- * @param listener receives the changes of each entry; null if nothing outlives the replay
  */
 record LogReplay(
         RocksLog log,
         Path directory,
         StateMachine machine,
         ChunkAssembler chunks,
-        Predicate<Command> wanted,
-        @Nullable CommitListener listener) {
+        Predicate<Command> wanted) {
     /** Applies the entries after {@code applied}, and returns the ID of the last one. */
     LogId replayAfter(LogId applied) throws IOException {
         LogId last = applied;
@@ -61,14 +56,9 @@ record LogReplay(
         if (command == null || !wanted.test(command)) {
             return;
         }
-        Applied applied = machine.apply(entry.getId().getIndex(), command);
+        machine.apply(entry.getId().getIndex(), command);
         // The state machine keeps each command until the next snapshot.
-        StateSnapshot state = machine.snapshot();
-        if (listener != null && applied.replaced()) {
-            listener.restored(state, command);
-        } else if (listener != null) {
-            listener.committed(state, applied.changes());
-        }
+        machine.snapshot();
     }
 
     private static byte @Nullable [] bytes(ByteBuffer data) {

@@ -46,7 +46,8 @@ final class PeersFile {
         3. Start the servers. Each one applies the list and deletes the file.
 
         Writes that reached only the lost servers are gone, even if they were acknowledged.
-        Writes in a surviving server's log are kept, even if they were not committed.
+        The survivors elect the server with the newest log. Its writes are kept, even if they
+        were not committed.
         """;
 
     private final Path directory;

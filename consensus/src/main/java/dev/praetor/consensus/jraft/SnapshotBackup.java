@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.commons.io.FileUtils;
 
-/** Moves a snapshot aside while another with the same index is written, because JRaft's storage cannot hold both. */
+/** Cleans up after a crash of 0.6.0 or earlier, which moved the snapshot aside while it applied {@code peers.json}. */
 final class SnapshotBackup {
 
     private static final String NAME = "aside";
@@ -28,20 +28,10 @@ final class SnapshotBackup {
         Path index = backup.resolve(NAME);
         Path original = directory.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + Files.readString(index));
         if (Files.isDirectory(original)) {
-            drop();
+            FileUtils.deleteQuietly(backup.toFile());
             return;
         }
         Files.delete(index);
         DurableFile.rename(backup, original);
-    }
-
-    void moveAside(long index) throws IOException {
-        Path original = directory.resolve(Snapshot.JRAFT_SNAPSHOT_PREFIX + index);
-        DurableFile.replace(original.resolve(NAME), Long.toString(index));
-        DurableFile.rename(original, backup);
-    }
-
-    void drop() {
-        FileUtils.deleteQuietly(backup.toFile());
     }
 }

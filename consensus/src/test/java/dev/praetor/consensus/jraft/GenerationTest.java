@@ -20,7 +20,7 @@ final class GenerationTest {
         };
         JRaftSettings settings = new JRaftSettings(
                 new Member("a", "", true), List.of(), directory, Duration.ofSeconds(3), Duration.ofHours(1), 1, true);
-        Generation generation = new Generation(settings, 0, null, () -> 0, fatal);
+        Generation generation = new Generation(settings, false, null, () -> 0, fatal);
         generation.allowElections();
         assertThat(generation.allows(RaftMessage.VOTE, 0)).isTrue();
         for (int second = 1; second <= 15; second++) {

@@ -237,7 +237,7 @@ class OnlineRecoveryTest {
                 1,
                 true);
         FatalErrorHandler fatal = (message, _) -> fatalErrors.add(message);
-        Generation generation = new Generation(settings, 0, null, () -> 0, fatal);
+        Generation generation = new Generation(settings, false, null, () -> 0, fatal);
         AtomicInteger checks = new AtomicInteger();
         generation.onSuspicion(checks::incrementAndGet);
         long second = Duration.ofSeconds(1).toNanos();
@@ -260,7 +260,7 @@ class OnlineRecoveryTest {
         AtomicInteger snapshotIndex = new AtomicInteger(7);
         JRaftSettings settings = JRaftSettings.of(new Member("b", "b", true), List.of(), raftDirectory("b"), 1);
         FatalErrorHandler fatal = (message, _) -> fatalErrors.add(message);
-        Generation generation = new Generation(settings, 0, null, snapshotIndex::get, fatal);
+        Generation generation = new Generation(settings, false, null, snapshotIndex::get, fatal);
         generation.begin(new RecoveryDecision(UUID.randomUUID().toString(), "c", List.of("b", "c"), 7));
 
         assertThat(generation.allows(RaftMessage.VOTE, 0)).isFalse();

@@ -118,14 +118,17 @@ class RecoveryTest {
         assertThat(peers("b")).doesNotExist();
         assertThat(single.members()).containsExactly(member("b"));
         assertThat(has(single, "k19")).isTrue();
-        assertThat(single.snapshot().floor()).isGreaterThan(RestoreRequest.SKIPPED_INDEXES);
         set(single, "after");
+        long floor = single.snapshot().floor();
+        assertThat(floor).isBetween(RestoreRequest.SKIPPED_INDEXES, single.snapshot().index() - 1);
         single.close();
         JRaftConsensus restarted = start("b");
         awaitLeader(List.of(restarted));
         assertThat(has(restarted, "after")).isTrue();
         assertThat(has(restarted, "k0")).isTrue();
         assertThat(restarted.members()).containsExactly(member("b"));
+        set(restarted, "later");
+        assertThat(restarted.snapshot().floor()).as("indexes are skipped once").isEqualTo(floor);
     }
 
     @Test
@@ -203,16 +206,16 @@ class RecoveryTest {
     }
 
     @Test
-    void resumesRecoveryAfterACrash() throws IOException {
+    void resumesARecoveryDuringWhichAnEarlierReleaseCrashed() throws IOException {
         JRaftConsensus single = start("a", "a");
         awaitLeader(List.of(single));
         set(single, "k");
         Commands.await(single.takeSnapshot());
         long index = single.stats().lastSnapshotIndex();
         single.close();
-        SnapshotBackup backup =
-                new SnapshotBackup(directory.resolve("a").resolve("consensus").resolve("snapshots"));
-        backup.moveAside(index);
+        Path snapshots = directory.resolve("a/consensus/snapshots");
+        Path aside = Files.move(snapshots.resolve("snapshot_" + index), snapshots.resolve("aside"));
+        Files.writeString(aside.resolve("aside"), Long.toString(index));
         writePeersFile("a", "[{\"id\":\"a\",\"address\":\"a:8300\"}]");
         JRaftConsensus restarted = start("a");
         awaitLeader(List.of(restarted));

@@ -278,13 +278,16 @@ class RepairTest {
 
         Forks forks = cluster.start("b").recovery().forks();
         Commands.await(cluster.node("a").addMember(new Member("b", "b", false)));
-        await().until(() -> forks.rejectedLeader().equals("a"));
+        await().until(() -> forks.evidence().rejectedLeader().equals("a"));
 
         cluster.start("c");
         await().until(() -> cluster.count("b", "data") == 20 && cluster.count("c", "data") == 20);
         await().until(() -> Commands.await(cluster.node("a").apply(Commands.set("own/late", "v"), Consensus.ANY_TERM))
                 instanceof Submission.NotAccepted);
-        cluster.restartOnRequest("a");
+        assertThat(cluster.count("a", "own")).isGreaterThanOrEqualTo(ownWrites);
+        cluster.stop("a");
+        Files.createFile(cluster.files("a").resolve("repair"));
+        cluster.start("a");
         cluster.awaitKeys("data", 20);
         cluster.awaitKeys("own", 0);
     }
@@ -309,14 +312,11 @@ class RepairTest {
                 """);
             cluster.start(id);
         }
-        await().until(() -> cluster.restarting.contains("a"));
-        // The leader loses its quorum during a slow restart, and needs the other survivor's vote again.
-        await().until(() -> !cluster.node("b").stats().state().equals("Leader"));
-        cluster.restartOnRequest("a");
 
         cluster.write("data/after", 1);
         cluster.awaitKeys("data", 11);
         cluster.awaitKeys("failed", 0);
+        assertThat(cluster.restarting).isEmpty();
     }
 
     @Test

@@ -17,6 +17,7 @@ public enum Problem {
     RPC_CERTIFICATE_EXPIRED("certificates", "fail"),
     CERTIFICATE_EXPIRED("certificates", "fail"),
     CERTIFICATE_NOT_YET_VALID("certificates", "fail"),
+    HISTORIES_CONFLICT("replicas", "fail"),
     HEARTBEATS_FAILING("membership", "fail"),
     NO_SERVER_KNOWN("leader", "fail"),
     SERVERS_UNREACHABLE("leader", "fail"),
@@ -133,7 +134,10 @@ public enum Problem {
             case RPC_CERTIFICATE_EXPIRED, CERTIFICATE_EXPIRED -> cause == CA_EXPIRED;
             case NOT_JOINED -> cause == DATA_DAMAGED;
             case NO_SERVER_KNOWN -> cause == HEARTBEATS_FAILING;
-            case HEARTBEATS_FAILING, SERVERS_UNREACHABLE, QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->
+            // A recovery would choose a side of the conflict.
+            case QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->
+                cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED || cause == HISTORIES_CONFLICT;
+            case HEARTBEATS_FAILING, SERVERS_UNREACHABLE ->
                 cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
             case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, TOO_FEW_SERVERS, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();

@@ -1,20 +1,25 @@
 package dev.praetor.model.recovery;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Generations of a Raft cluster. Pure.
  *
  * <p>A new cluster has a UUID as its ID, and generation 0. A recovery keeps the first half of the ID and replaces the
- * rest with the generation and a random number: {@code 8f14e45f-ceea-367a-g000001-5a36dedd4}. The length is unchanged,
+ * rest with the generation and a unique suffix: {@code 8f14e45f-ceea-367a-g000001-5a36dedd4}. The length is unchanged,
  * so earlier releases store and compare such IDs too, and reject Raft messages from other generations.
  */
 public final class ClusterIds {
     private static final int LENGTH = 36;
     private static final int LINEAGE_LENGTH = 18;
+    private static final int SUFFIX_BITS = 36;
     private static final Pattern RECOVERED = Pattern.compile(".{18}-g([0-9]{6})-[0-9a-f]{9}");
 
     private ClusterIds() {}
@@ -27,12 +32,18 @@ public final class ClusterIds {
 
     /** Returns an ID of the next generation. The random part keeps two independent recoveries from merging. */
     public static String next(String id, RandomGenerator random) {
-        return String.format(
-                Locale.ROOT,
-                "%s-g%06d-%09x",
-                id.substring(0, LINEAGE_LENGTH),
-                generation(id) + 1,
-                random.nextLong(1L << 36));
+        return next(id, random.nextLong(1L << SUFFIX_BITS));
+    }
+
+    /** Returns an ID of the next generation on which servers with the same list of voters agree without contact. */
+    public static String next(String id, List<String> voters) {
+        String seed = id + "\n" + voters.stream().sorted().collect(Collectors.joining("\n"));
+        long hash = UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+        return next(id, hash >>> (Long.SIZE - SUFFIX_BITS));
+    }
+
+    private static String next(String id, long suffix) {
+        return String.format(Locale.ROOT, "%s-g%06d-%09x", id.substring(0, LINEAGE_LENGTH), generation(id) + 1, suffix);
     }
 
     /** Returns whether {@code id} is a later generation of the same cluster as {@code other}. */

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param oldVoters the previous voters during a membership change, which needs a majority of both; otherwise empty
  * @param leader the ID of the leader if that is the server itself or has contacted it within the election timeout
  * @param recovery the latest recovery that it survived, if any
+ * @param forcedPeers the {@code peers.json} that it last applied under this cluster ID, if any
+ * @param fork null if its log is in memory, or its release does not report this
  */
 @GoStruct("RaftPosition")
 public record RaftPosition(
@@ -24,7 +26,22 @@ public record RaftPosition(
         List<String> oldVoters,
         List<String> nonVoters,
         String leader,
-        @Nullable RecoveryDecision recovery) {
+        @Nullable RecoveryDecision recovery,
+        @Nullable ForcedPeers forcedPeers,
+        @Nullable ForkEvidence fork) {
+    /** Creates the position of a server that reports neither {@code peers.json} nor forks. */
+    public RaftPosition(
+            String cluster,
+            long lastTerm,
+            long lastIndex,
+            List<String> voters,
+            List<String> oldVoters,
+            List<String> nonVoters,
+            String leader,
+            @Nullable RecoveryDecision recovery) {
+        this(cluster, lastTerm, lastIndex, voters, oldVoters, nonVoters, leader, recovery, null, null);
+    }
+
     public Quorum quorum() {
         return new Quorum(voters, oldVoters);
     }

@@ -30,8 +30,8 @@ public record RestoreRequest(
     public static final String ABORT = "abort";
 
     /**
-     * Marks a recovery from lost quorum: keeps the data and skips {@link #SKIPPED_INDEXES}. Earlier releases lack this
-     * step, so it must reach other servers only as part of a Raft snapshot.
+     * Marks a recovery from lost quorum: keeps the data and skips {@link #SKIPPED_INDEXES}. Releases before 0.4.0
+     * lack this step, so they can receive its result only as part of a Raft snapshot.
      */
     public static final RestoreRequest RECOVERY = new RestoreRequest("", "recovery", 0, null);
 

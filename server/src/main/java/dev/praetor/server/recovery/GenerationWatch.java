@@ -12,11 +12,9 @@ import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.RaftClusters;
 import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.RaftPosition;
-import dev.praetor.model.recovery.RecoveryDecision;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.server.members.ServerMember;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,12 +24,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether the cluster was recovered, and then makes this server rejoin as a survivor or retire. It checks at
+ * Finds out whether the cluster was recovered, and then takes a {@link GenerationStep}. It checks at
  * startup, before the server takes part in an election, so that lost servers that return together do not elect a
  * leader. It checks again after a long pause, and when gossip or a Raft handshake names a later generation.
  *
@@ -129,7 +126,7 @@ final class GenerationWatch implements PoolListener {
 
     private boolean isCredible(Member member) {
         String cluster = member.tag(RaftClusters.TAG);
-        return !cluster.isEmpty() && !disproved.contains(cluster);
+        return !cluster.isEmpty() && !disproved.contains(cluster) && !raft.isDisputed(cluster);
     }
 
     private void check() {
@@ -194,7 +191,7 @@ final class GenerationWatch implements PoolListener {
         Set<String> ids = new TreeSet<>(suspects);
         ids.addAll(peers);
         StatusSurvey survey = survey(ids, cluster);
-        if (closed || !follow(cluster, survey)) {
+        if (closed || !follow(survey)) {
             return;
         }
         Set<String> silent = new TreeSet<>(peers);
@@ -216,7 +213,7 @@ final class GenerationWatch implements PoolListener {
             // forged, or refer to a recovered cluster that the operator has abandoned.
             reports.forEach(member -> disproved.add(member.tag(RaftClusters.TAG)));
         }
-        setIsolated(allResponded || rejoined ? List.of() : reports);
+        setIsolated(allResponded || rejoined ? List.of() : reports.stream().filter(this::isCredible).toList());
         if (returning || !suspects.isEmpty()) {
             retryLater();
         }
@@ -255,7 +252,7 @@ final class GenerationWatch implements PoolListener {
 
     /** Tries twice, because a pooled connection may have been closed while this process was paused. */
     private StatusSurvey survey(Set<String> ids, String cluster) throws InterruptedException {
-        Predicate<ServerStatus> decisive = status -> decisionOf(status) != null
+        Predicate<ServerStatus> decisive = status -> GenerationStep.decisionOf(status.raft()) != null
                 && ClusterIds.supersedes(status.raft().cluster(), cluster);
         long started = System.nanoTime();
         StatusSurvey first = servers.survey(ids, RecoveryCoordinator.SURVEY_TIMEOUT, decisive);
@@ -285,48 +282,32 @@ final class GenerationWatch implements PoolListener {
     }
 
     /** Acts on the latest generation in the survey. Returns false if this server retired. */
-    private boolean follow(String cluster, StatusSurvey survey) {
-        ServerStatus newest = survey.statuses().stream()
-                .filter(status -> ClusterIds.supersedes(status.raft().cluster(), cluster))
-                .max(Comparator.comparingInt((ServerStatus status) ->
-                                ClusterIds.generation(status.raft().cluster()))
-                        .thenComparing(this::listsSelf))
-                .orElse(null);
-        // This server may have led a recovery in the meantime.
-        if (newest == null
-                || !ClusterIds.supersedes(
-                        newest.raft().cluster(), raft.position().cluster())) {
+    private boolean follow(StatusSurvey survey) {
+        // This server may have led a recovery in the meantime, so its position is read again.
+        GenerationStep step = GenerationStep.of(self, raft.position(), survey.statuses()).orElse(null);
+        if (step == null) {
             return true;
         }
-        RecoveryDecision decision = decisionOf(newest);
-        if (decision != null && listsSelf(newest)) {
-            try {
-                raft.adopt(decision).whenDone(_ -> {});
-                return true;
-            } catch (IllegalStateException diverged) {
-                LOG.atError().addKeyValue("error", diverged.getMessage()).log("cannot rejoin the recovered cluster");
+        try {
+            switch (step) {
+                case GenerationStep.AdoptDecision adopt -> raft.adopt(adopt.decision()).whenDone(_ -> {});
+                case GenerationStep.AdoptPeers adopt -> raft.adopt(adopt.peers());
+                case GenerationStep.Dispute dispute -> raft.dispute(dispute.cluster());
+                case GenerationStep.Retire retire -> retire(retire.cluster());
             }
+        } catch (IllegalStateException diverged) {
+            LOG.atError().addKeyValue("error", diverged.getMessage()).log("cannot rejoin the recovered cluster");
+            retire(step.cluster());
         }
-        closed = true;
-        raft.retire(newest.raft().cluster());
-        return false;
+        return !closed;
     }
 
-    /** Returns the decision that began a server's generation, or null if the server joined after that recovery. */
-    private static @Nullable RecoveryDecision decisionOf(ServerStatus status) {
-        RecoveryDecision decision = status.raft().recovery();
-        return decision != null && decision.cluster().equals(status.raft().cluster()) ? decision : null;
-    }
-
-    /**
-     * Whether this server may rejoin as a survivor. If the decision names it as the leader, it should already have that
-     * decision, so its data directory must be an old copy and it has to retire.
-     */
-    private boolean listsSelf(ServerStatus status) {
-        RecoveryDecision decision = decisionOf(status);
-        return decision != null
-                && decision.survivors().contains(self)
-                && !decision.leader().equals(self);
+    /** A dispute outlasts the leader, so that an election does not end it. */
+    private void retire(String later) {
+        if (!raft.isDisputed(later)) {
+            closed = true;
+            raft.retire(later);
+        }
     }
 
     private void fence(String id) {

@@ -130,11 +130,9 @@ public final class RecoveryModule implements ServerModule {
         }
         if (raft != null && links != null) {
             Witnesses witnesses = new Witnesses(context.pools().lan(), context.datacenter());
-            ForkWatch forks = new ForkWatch(context.settings().nodeId(), context.consensus(), raft, servers);
             GenerationWatch watch = new GenerationWatch(
                     context.settings().nodeId(), raft, servers, addresses, witnesses, context.timers());
-            context.pools().lanEvents().add(forks);
-            registry.onStart(forks::start);
+            raft.forks().beforeAdding(new ForkAdmission(context.settings().nodeId(), servers)::admit);
             context.pools().lanEvents().add(watch);
             registry.onStart(watch::start);
             registry.beforeRaftStops(watch::close);
@@ -285,6 +283,7 @@ public final class RecoveryModule implements ServerModule {
                         now)
                 .findings());
         findings.addAll(StorageCheck.of(survey.statuses()));
+        ForkCheck.of(survey.statuses(), servers::name).ifPresent(findings::add);
         findings.add(GcPauseCheck.of(survey.statuses()));
         MeshRootCheck.of(CaTables.activeRoot(context.consensus().snapshot()), now)
                 .ifPresent(findings::add);

@@ -54,8 +54,8 @@ record Handshake(String memberId, String datacenter, ClusterIdentity cluster) {
             if (ClusterIds.supersedes(otherCluster.name(), cluster.name())
                     || ClusterIds.supersedes(cluster.name(), otherCluster.name())) {
                 return "cluster " + otherCluster.name() + " is not " + cluster.name()
-                        + ": the cluster was recovered from lost quorum; a server that was lost needs an empty data"
-                        + " directory";
+                        + ": the cluster was recovered from lost quorum; see"
+                        + " docs/operate/failures/split-cluster.md#when-a-lost-server-returns";
             }
             return "cluster " + otherCluster.name() + " is not " + cluster.name()
                     + ": they were bootstrapped with different server lists; a server that moves to another cluster"

@@ -15,6 +15,7 @@ import dev.praetor.consensus.jraft.rpc.LeaderRequest;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RequestScreen;
 import dev.praetor.consensus.jraft.storage.Position;
+import dev.praetor.model.recovery.ForkEvidence;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -26,16 +27,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a member from following the leader of a fork, which JRaft would let overwrite committed entries. A conflict
- * alone does not show which side is right, so the guard usually only rejects. The package has the design note. Thread-safe.
+ * alone does not show which side is right, so an operator must choose. The package has the design note. Thread-safe.
  */
 public final class ForkGuard implements RequestScreen, Forks {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.raft");
+    private static final String REJECTION = "the server has a conflicting Raft log";
 
     /** How long a rejected leader counts as active. It sends several heartbeats in this time. */
     private static final Duration ACTIVE = Duration.ofSeconds(2);
-
-    /** The longest election timeout. A leader that lasts longer has a quorum. */
-    private static final Duration LASTING = Duration.ofSeconds(3);
 
     private final NodeImpl node;
     private final PeerId self;
@@ -43,33 +42,38 @@ public final class ForkGuard implements RequestScreen, Forks {
     private final Repair repair;
     private final Supplier<Leadership> leadership;
     private final BooleanSupplier awaitingRecovery;
+    private final BooleanSupplier joining;
 
     private volatile @Nullable Rival rival;
-    private volatile Runnable listener = () -> {};
     private volatile Function<String, Reply<Void>> admission = _ -> Reply.done();
 
     /** @param proven whether its log conflicts with a committed entry, which holds for the rest of its term */
     private record Rival(
-            String id, LeaderRequest request, String reason, boolean proven, long sinceNanos, long seenNanos) {
+            String id, LeaderRequest request, String reason, boolean proven, long seenNanos) {
         boolean isActive() {
             return System.nanoTime() - seenNanos < ACTIVE.toNanos();
         }
     }
 
-    /** @param awaitingRecovery whether the member has agreed to take a snapshot that may lack committed entries */
+    /**
+     * @param awaitingRecovery whether the member has agreed to take a snapshot that may lack committed entries
+     * @param joining whether {@code peers.json} has moved the member to a generation of which it has no entry yet
+     */
     public ForkGuard(
             NodeImpl node,
             PeerId self,
             RaftFiles files,
             Repair repair,
             Supplier<Leadership> leadership,
-            BooleanSupplier awaitingRecovery) {
+            BooleanSupplier awaitingRecovery,
+ BooleanSupplier joining) {
         this.node = node;
         this.self = self;
         this.files = files;
         this.repair = repair;
         this.leadership = leadership;
         this.awaitingRecovery = awaitingRecovery;
+        this.joining = joining;
     }
 
     @Override
@@ -87,7 +91,6 @@ public final class ForkGuard implements RequestScreen, Forks {
         // JRaft rejects a deposed leader, whose log may well conflict. Read the term last, so that it is at least the
         // term in which the entry was committed.
         Position committed = files.mark.committed();
-        boolean provisional = committed.index() > 0 && committed.index() == files.mark.forcedIndex();
         if (request.term() < files.meta.getTerm()) {
             return null;
         }
@@ -95,10 +98,11 @@ public final class ForkGuard implements RequestScreen, Forks {
         if (known != null && known.proven() && known.request().equals(request)) {
             return reject(from, request, known.reason(), true);
         }
-        if (conflicts(message, committed, provisional)) {
-            if (provisional && voters().contains(Peers.peer(from))) {
-                repair.request("after the recovery with peers.json, the elected leader has different data", from);
-            }
+        if (joining.getAsBoolean() && mayOverwrite(from, message, committed)) {
+            repair.request("after the recovery with peers.json, the elected leader may lack writes that this server has");
+            return REJECTION;
+        }
+        if (conflicts(message, committed)) {
             return reject(from, request, "its log lacks " + committed + ", which is committed", true);
         }
         String leader = leadership.get().leaderId();
@@ -114,15 +118,19 @@ public final class ForkGuard implements RequestScreen, Forks {
     }
 
     /**
-     * Returns whether a leader's request names an entry that cannot be in the same log as a committed one.
-     *
-     * @param provisional whether {@code committed} ends a snapshot from {@code peers.json}, which differs from any
-     *     shorter snapshot of another survivor
+     * Returns whether the leader that the survivors have elected could replace an acknowledged write. A vote for it has
+     * compared the two logs. Without one, any entry may have been acknowledged, and a snapshot hides what it replaces.
      */
-    private boolean conflicts(Message request, Position committed, boolean provisional) {
+    private boolean mayOverwrite(String leader, Message request, Position committed) {
+        return files.meta.getVotedFor().equals(Peers.peer(leader))
+                ? conflicts(request, committed)
+                : request instanceof InstallSnapshotRequest || conflicts(request, files.mark.synced());
+    }
+
+    /** Returns whether a leader's request names an entry that cannot be in the same log as a committed one. */
+    private boolean conflicts(Message request, Position committed) {
         if (request instanceof InstallSnapshotRequest install) {
-            Position snapshot = Position.of(install.getMeta());
-            return contradicts(snapshot, committed) || (provisional && snapshot.index() < committed.index());
+            return contradicts(Position.of(install.getMeta()), committed);
         }
         AppendEntriesRequest append = (AppendEntriesRequest) request;
         boolean conflict = contradicts(new Position(append.getPrevLogIndex(), append.getPrevLogTerm()), committed);
@@ -144,36 +152,25 @@ public final class ForkGuard implements RequestScreen, Forks {
 
     private String reject(String from, LeaderRequest request, String reason, boolean proven) {
         Rival previous = rival;
-        long now = System.nanoTime();
-        boolean repeated = previous != null && previous.request().equals(request);
-        long since = previous != null && repeated && previous.isActive() ? previous.sinceNanos() : now;
-        rival = new Rival(from, request, reason, proven, since, now);
-        if (!repeated) {
+        rival = new Rival(from, request, reason, proven, System.nanoTime());
+        if (previous == null || !previous.request().equals(request)) {
             LOG.atError()
                     .addKeyValue("leader", from)
                     .addKeyValue("term", request.term())
                     .addKeyValue("reason", reason)
-                    .log("rejecting a leader with a conflicting Raft log; one of the two servers may run on an old copy"
-                            + " of its data directory (see docs/operate/failures/damaged-files.md#old-copies)");
+                    .log("rejecting a leader with a conflicting Raft log; both sides keep their data until you"
+                            + " choose one (see docs/operate/failures/split-cluster.md#choose-a-side)");
         }
-        // An old copy may not know the other servers' addresses, so it cannot wait for a comparison with them.
-        if (isOutvoted() && now - since > LASTING.toNanos()) {
-            repair.request(
-                    "this server is its own only voter, but the leader " + from + " has a quorum without it, as when a"
-                            + " data directory is restored from an old copy",
-                    "");
-        }
-        listener.run();
-        return "the server has a conflicting Raft log";
+        return REJECTION;
     }
 
     /**
      * Returns whether another leader is replicating to this sole voter as one of its own voters. That leader has a
-     * quorum without this member, so any write that this member accepts will be lost.
+     * quorum without this member, so every write that this member accepted would deepen the conflict.
      */
     public boolean isOutvoted() {
         Rival known = rival;
-        return known != null && !known.proven() && known.request().addressesVoter() && known.isActive() && !isForced();
+        return known != null && !known.proven() && known.request().addressesVoter() && known.isActive();
     }
 
     /** Completes if a server may be added. */
@@ -187,24 +184,9 @@ public final class ForkGuard implements RequestScreen, Forks {
     }
 
     @Override
-    public Forks.Entry votersSince() {
-        Position since = files.mark.votersSince();
-        return new Forks.Entry(since.index(), since.term());
-    }
-
-    @Override
-    public String rejectedLeader() {
+    public ForkEvidence evidence() {
         Rival known = rival;
-        return known != null && known.isActive() ? known.id() : "";
-    }
-
-    @Override
-    public boolean isForced() {
-        return files.mark.forcedIndex() > 0;
-    }
-
-    @Override
-    public void onRejection(Runnable action) {
-        listener = action;
+        Position since = files.mark.votersSince();
+        return new ForkEvidence(known != null && known.isActive() ? known.id() : "", since.term(), since.index());
     }
 }

@@ -8,6 +8,7 @@ import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.snapshot.SnapshotDirectory;
 import dev.praetor.consensus.jraft.storage.DamageException;
+import dev.praetor.consensus.jraft.storage.ForcedPeersFile;
 import dev.praetor.consensus.jraft.storage.IdentityFile;
 import dev.praetor.consensus.jraft.storage.LogContents;
 import dev.praetor.consensus.jraft.storage.LogDirectory;
@@ -60,6 +61,7 @@ public final class RaftFiles {
     private final String self;
     private final StorageAudit audit;
     private final IdentityFile identity;
+    private final boolean retired;
     private volatile boolean opened;
 
     /**
@@ -85,9 +87,13 @@ public final class RaftFiles {
         mark = new MarkFile(directory, fatal);
         log = new RocksLog(directory.resolve(LOG), mark, fatal);
         snapshots = new SnapshotDirectory(directory.resolve(SNAPSHOTS), mark::snapshotStored);
-        meta = new MetaFile(directory, audit.vote, fatal);
+        // An operator's request gives up this member's side of a conflict, so it follows a leader of any cluster ID.
+        boolean released = pending != null && pending.isManual();
+        boolean fenced = audit.vote.term() == RecoveryFiles.FENCED_TERM;
+        retired = !released && (fenced || Files.exists(directory.resolve(RecoveryFiles.SUPERSEDED)));
+        meta = new MetaFile(directory, fenced ? MetaFile.Vote.NONE : audit.vote, fatal);
         identity = new IdentityFile(directory, fatal);
-        cluster = new ClusterIdentity(audit.cluster, this::saveCluster);
+        cluster = new ClusterIdentity(released ? "" : audit.cluster, this::saveCluster);
     }
 
     private void saveCluster(String name) {
@@ -103,6 +109,11 @@ public final class RaftFiles {
         }
         DamageException damage = audit.damage();
         return damage == null ? null : damage.damage();
+    }
+
+    /** Returns whether the cluster was recovered without this member, which therefore must not start. */
+    public boolean isRetired() {
+        return retired;
     }
 
     /** Returns whether the member has never had a log or a snapshot. */
@@ -145,12 +156,11 @@ public final class RaftFiles {
     Path setAside(String reason, Instant now) throws IOException {
         String name =
                 pending == null || pending.aside().isEmpty() ? ASIDE_PREFIX + ASIDE_TIME.format(now) : pending.aside();
-        // Once this member acknowledges entries again, the elected leader alone no longer proves anything.
-        new RepairFile(reason, name, "").write(directory);
+        new RepairFile(reason, name).write(directory);
         Path aside = directory.resolve(name);
         PrivateFiles.createDirectory(aside);
         for (String each :
-                List.of(LOG, SNAPSHOTS, MarkFile.NAME, RecoveryFiles.NAME, IdentityFile.NAME, MetaFile.NAME)) {
+                List.of(LOG, SNAPSHOTS, MarkFile.NAME, RecoveryFiles.NAME, RecoveryFiles.SUPERSEDED, ForcedPeersFile.NAME, IdentityFile.NAME, MetaFile.NAME)) {
             Path file = directory.resolve(each);
             if (Files.notExists(file)) {
                 continue;
@@ -163,7 +173,7 @@ public final class RaftFiles {
             }
         }
         meta.setTermAndVotedFor(meta.getTerm(), meta.getVotedFor());
-        open(LogContents.EMPTY, null, new Mark(Position.NONE, Position.NONE, 0, Position.NONE, formerVoters()));
+        open(LogContents.EMPTY, null, new Mark(Position.NONE, Position.NONE, Position.NONE, formerVoters()));
         return aside;
     }
 

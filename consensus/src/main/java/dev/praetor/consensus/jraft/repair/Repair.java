@@ -1,6 +1,5 @@
 package dev.praetor.consensus.jraft.repair;
 
-import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.Message;
 import dev.praetor.base.file.DurableFile;
@@ -45,7 +44,6 @@ public final class Repair implements RequestScreen {
     private final Timers timers;
     private final CommitListener listener;
     private final FatalErrorHandler fatal;
-    private final String elected;
     private final AtomicBoolean confirming = new AtomicBoolean();
     private final AtomicBoolean leaving = new AtomicBoolean();
 
@@ -74,9 +72,7 @@ public final class Repair implements RequestScreen {
         String damage = files.damage();
         phase = damage == null ? Phase.INTACT : Phase.WAITING;
         reason = damage == null ? "" : damage;
-        elected = files.pending == null ? "" : files.pending.elected();
         setAside = files.listSetAside();
-        files.meta.campaignOnlyIf(this::isIntact);
         files.log.onDamage(this::restartForAudit);
     }
 
@@ -92,9 +88,6 @@ public final class Repair implements RequestScreen {
                     .addKeyValue("reason", reason)
                     .log("this server's Raft data is damaged; it will not vote until it has copied the leader's data");
             timers.schedule(FIRST_REMINDER, this::remind);
-        }
-        if (!elected.isEmpty()) {
-            begin(0, 0);
         }
         pollLater();
     }
@@ -126,8 +119,7 @@ public final class Repair implements RequestScreen {
             return false;
         }
         return switch (kind) {
-            case VOTE -> phase == Phase.INTACT || (phase == Phase.CATCHING_UP && !elected.isEmpty());
-            case TIMEOUT_NOW -> phase == Phase.INTACT;
+            case VOTE, TIMEOUT_NOW -> phase == Phase.INTACT;
             default -> true;
         };
     }
@@ -140,7 +132,7 @@ public final class Repair implements RequestScreen {
         }
         LeaderRequest leader = LeaderRequest.of(request);
         if (leader == null) {
-            return request instanceof RequestVoteRequest && !from.equals(elected) ? REJECTION : null;
+            return null;
         }
         if (current == Phase.CATCHING_UP) {
             return leader.term() < confirmedTerm ? REJECTION : null;
@@ -212,14 +204,10 @@ public final class Repair implements RequestScreen {
         }
     }
 
-    /**
-     * Leaves Raft at once, and restarts the server into a repair. Does nothing during a repair.
-     *
-     * @param electedSurvivor the leader after a recovery with {@code peers.json}; otherwise empty
-     */
-    public void request(String why, String electedSurvivor) {
+    /** Leaves Raft at once, and restarts the server into a repair. Does nothing during a repair. */
+    public void request(String why) {
         if (phase == Phase.INTACT && leave(why)) {
-            Thread.startVirtualThread(() -> restart(new RepairFile(why, "", electedSurvivor)));
+            Thread.startVirtualThread(() -> restart(new RepairFile(why, "")));
         }
     }
 

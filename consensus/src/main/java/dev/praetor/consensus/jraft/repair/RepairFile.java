@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * Its existence is what counts, so a damaged or empty file still starts a repair.
  *
  * @param aside the name of the directory for the old files; empty until the repair has begun to move them
- * @param elected the leader whose data this member takes without proof of a quorum; usually empty
  */
-record RepairFile(String reason, String aside, String elected) {
+record RepairFile(String reason, String aside) {
     static final String NAME = "repair";
 
+    private static final String MANUAL = " requests a repair";
+
+    /** The line {@code elected} is unused, but 0.6.0 needs it. */
     private static final Pattern FORMAT =
-            Pattern.compile("aside=((?:damaged-[0-9TZ.]+)?)\nelected=(\\S*)\nreason=(.*)\n", Pattern.DOTALL);
+            Pattern.compile("aside=((?:damaged-[0-9TZ.]+)?)\nelected=\\S*\nreason=(.*)\n", Pattern.DOTALL);
 
     /** Returns null if the file does not exist. */
     static @Nullable RepairFile read(Path directory) throws IOException {
@@ -30,8 +32,13 @@ record RepairFile(String reason, String aside, String elected) {
         }
         Matcher fields = FORMAT.matcher(contents(file));
         return fields.matches()
-                ? new RepairFile(fields.group(3), fields.group(1), fields.group(2))
-                : new RepairFile("the file " + file + " requests a repair", "", "");
+                ? new RepairFile(fields.group(2), fields.group(1))
+                : new RepairFile("the file " + file + MANUAL, "");
+    }
+
+    /** Returns whether an operator created the file. The reason shows that even after the repair has rewritten it. */
+    boolean isManual() {
+        return reason.endsWith(MANUAL);
     }
 
     private static String contents(Path file) throws IOException {
@@ -47,6 +54,6 @@ record RepairFile(String reason, String aside, String elected) {
 
     void write(Path directory) throws IOException {
         DurableFile.replace(
-                directory.resolve(NAME), "aside=" + aside + "\nelected=" + elected + "\nreason=" + reason + "\n");
+                directory.resolve(NAME), "aside=" + aside + "\nelected=\nreason=" + reason + "\n");
     }
 }

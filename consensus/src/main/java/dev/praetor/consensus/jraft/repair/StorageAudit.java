@@ -183,6 +183,6 @@ final class StorageAudit {
             committed = committed.orLater(mark.committed());
         }
         Position since = voters().equals(mark.voters()) ? mark.votersSince() : last();
-        return new Mark(last(), committed, mark.forcedIndex(), since, voters());
+        return new Mark(last(), committed, since, voters());
     }
 }

@@ -35,7 +35,7 @@ public final class ClusterIdentity {
     private Consumer<String> nameListener = _ -> {};
 
     @GuardedBy("this")
-    private Runnable onNewerGeneration = () -> {};
+    private Consumer<String> onNewerGeneration = _ -> {};
 
     /**
      * The identity that members exchange in a handshake.
@@ -75,8 +75,8 @@ public final class ClusterIdentity {
         }
     }
 
-    /** Sets the listener for peers of a later generation of this cluster. It must not block. */
-    public synchronized void onNewerGeneration(Runnable listener) {
+    /** Sets the listener for the IDs of later generations that peers present. It must not block. */
+    public synchronized void onNewerGeneration(Consumer<String> listener) {
         onNewerGeneration = listener;
     }
 
@@ -121,7 +121,7 @@ public final class ClusterIdentity {
     /** Notifies the listener if a peer belongs to a later generation of this cluster. */
     public synchronized void observe(Claim other) {
         if (ClusterIds.supersedes(other.name(), name)) {
-            onNewerGeneration.run();
+            onNewerGeneration.accept(other.name());
         }
     }
 

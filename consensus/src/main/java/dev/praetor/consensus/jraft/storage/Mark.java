@@ -12,17 +12,17 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Facts about a member's log that are stored outside it, to detect that part of it is gone. The encoding is the seven
- * numbers as 64-bit integers, the length and text of the comma-separated voters, and a CRC-32C, all big-endian.
+ * Facts about a member's log that are stored outside it, to detect that part of it is gone. The encoding is seven
+ * 64-bit integers, the length and text of the comma-separated voters, and a CRC-32C, all big-endian. The integers are
+ * the three positions, except for the fifth, which only 0.6.0 uses.
  *
  * @param reached an entry that was synced; the log or the snapshot must reach at least this far
  * @param committed an entry that is known to be committed
- * @param forcedIndex the index of the snapshot that {@code peers.json} created; 0 once the cluster has grown again
  * @param votersSince the entry that set the latest voters, or a later one
  * @param voters the node IDs of the latest voters
  */
-public record Mark(Position reached, Position committed, long forcedIndex, Position votersSince, List<String> voters) {
-    public static final Mark EMPTY = new Mark(Position.NONE, Position.NONE, 0, Position.NONE, List.of());
+public record Mark(Position reached, Position committed, Position votersSince, List<String> voters) {
+    public static final Mark EMPTY = new Mark(Position.NONE, Position.NONE, Position.NONE, List.of());
 
     private static final int HEADER = 7 * Long.BYTES + Integer.BYTES;
 
@@ -33,7 +33,7 @@ public record Mark(Position reached, Position committed, long forcedIndex, Posit
                 .putLong(reached.term())
                 .putLong(committed.index())
                 .putLong(committed.term())
-                .putLong(forcedIndex)
+                .putLong(0)
                 .putLong(votersSince.index())
                 .putLong(votersSince.term())
                 .putInt(ids.length)
@@ -51,10 +51,12 @@ public record Mark(Position reached, Position committed, long forcedIndex, Posit
             return null;
         }
         String ids = new String(bytes, HEADER, length, StandardCharsets.UTF_8);
+        Position reached = new Position(in.getLong(), in.getLong());
+        Position committed = new Position(in.getLong(), in.getLong());
+        in.position(in.position() + Long.BYTES);
         return new Mark(
-                new Position(in.getLong(), in.getLong()),
-                new Position(in.getLong(), in.getLong()),
-                in.getLong(),
+                reached,
+                committed,
                 new Position(in.getLong(), in.getLong()),
                 ids.isEmpty() ? List.of() : List.of(ids.split(",", -1)));
     }

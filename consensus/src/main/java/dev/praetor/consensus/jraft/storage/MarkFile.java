@@ -40,7 +40,6 @@ public final class MarkFile {
 
     private volatile Position synced = Position.NONE;
     private volatile Position committed = Position.NONE;
-    private volatile long forcedIndex;
     private volatile Position votersSince = Position.NONE;
 
     /** Writes nothing until {@link #open}. */
@@ -74,7 +73,6 @@ public final class MarkFile {
         file = new RandomAccessFile(path.toFile(), "rw");
         synced = mark.reached();
         committed = mark.committed();
-        forcedIndex = mark.forcedIndex();
         votersSince = mark.votersSince();
         voters = mark.voters();
     }
@@ -87,11 +85,6 @@ public final class MarkFile {
     /** Returns the last entry that this member has applied, also before a restart. Does not block. */
     public Position committed() {
         return committed;
-    }
-
-    /** See {@link Mark#forcedIndex}. Does not block. */
-    public long forcedIndex() {
-        return forcedIndex;
     }
 
     /** See {@link Mark#votersSince}. Does not block. */
@@ -141,9 +134,6 @@ public final class MarkFile {
 
     @GuardedBy("this")
     private boolean setVoters(List<String> latest, Position entry) {
-        if (latest.size() > voters.size()) {
-            forcedIndex = 0;
-        }
         boolean changed = !latest.equals(voters);
         if (changed) {
             voters = latest;
@@ -165,7 +155,7 @@ public final class MarkFile {
     private void store(boolean sync) throws IOException {
         if (file != null) {
             file.seek(0);
-            file.write(new Mark(synced, committed, forcedIndex, votersSince, voters).encode());
+            file.write(new Mark(synced, committed, votersSince, voters).encode());
             if (sync) {
                 file.getFD().sync();
             }

@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecoveryFiles {
     public static final String NAME = "recovery";
+    public static final String SUPERSEDED = "superseded";
+
+    /** The term of a lost server that the recovered cluster has fenced. No election can follow it. */
+    public static final long FENCED_TERM = Long.MAX_VALUE;
+
     public static final String REMEDY = "; delete the file if the cluster has had a leader since its last recovery";
 
     private static final Pattern FORMAT = Pattern.compile(
@@ -37,7 +42,7 @@ public final class RecoveryFiles {
 
     public RecoveryFiles(Path directory, FatalErrorHandler fatal) {
         recovery = directory.resolve(NAME);
-        superseded = directory.resolve("superseded");
+        superseded = directory.resolve(SUPERSEDED);
         this.fatal = fatal;
     }
 
@@ -83,10 +88,6 @@ public final class RecoveryFiles {
         } catch (IOException cause) {
             throw new ConsensusStartException("cannot delete " + recovery + ": " + cause.getMessage(), cause);
         }
-    }
-
-    public boolean isSuperseded() {
-        return Files.exists(superseded);
     }
 
     /** Records that the cluster was recovered without this member. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class MarkTest {
     private static final Mark MARK =
-            new Mark(new Position(90, 4), new Position(80, 3), 7, new Position(60, 2), List.of("a", "b", "c"));
+            new Mark(new Position(90, 4), new Position(80, 3), new Position(60, 2), List.of("a", "b", "c"));
 
     @Test
     void ignoresTheRestOfALongerMark() {

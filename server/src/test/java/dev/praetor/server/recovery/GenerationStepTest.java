@@ -1,0 +1,55 @@
+package dev.praetor.server.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.model.recovery.ClusterIds;
+import dev.praetor.model.recovery.ForcedPeers;
+import dev.praetor.model.recovery.RaftPosition;
+import dev.praetor.model.recovery.RecoveryDecision;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Server a, one of the voters a, b and c, finds that c has a later generation, which d has joined since. */
+final class GenerationStepTest {
+    private static final String LATER = ClusterIds.next(Surveys.CLUSTER, List.of("c"));
+
+    private static String step(String leaderOfA, String leaderOfB, RecoveryDecision decision, ForcedPeers peers) {
+        Surveys survey = new Surveys()
+                .add("d", Surveys.following("c", LATER, "cd"))
+                .add("b", Surveys.following(leaderOfB, Surveys.CLUSTER, "abc"))
+                .add("c", new RaftPosition(LATER, 1, 1, ids("cd"), List.of(), List.of(), "c", decision, peers, null));
+        return GenerationStep.of("a", Surveys.following(leaderOfA, Surveys.CLUSTER, "abc"), survey.build().statuses())
+                .orElseThrow()
+                .getClass()
+                .getSimpleName();
+    }
+
+    private static List<String> ids(String letters) {
+        return letters.chars().mapToObj(Character::toString).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "c, c, '', '', Retire",
+        "c, c, a, a, Dispute",
+        "c, c, '', b, Dispute",
+        "ac, ac, '', '', AdoptPeers",
+        "c, ac, '', '', AdoptPeers",
+        "ac, ac, b, b, Dispute",
+        "abc, abc, b, b, AdoptPeers",
+        "a, ac, '', '', Retire"
+    })
+    void peersJsonNeverStopsAClusterWithALeader(
+            String voters, String survivors, String leaderOfA, String leaderOfB, String expected) {
+        assertThat(step(leaderOfA, leaderOfB, null, new ForcedPeers(LATER, ids(voters), List.of(), ids(survivors))))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c, ac, AdoptDecision", "c, c, Retire", "a, ac, Retire"})
+    void aDecisionOverridesALeader(String leader, String survivors, String expected) {
+        assertThat(step("b", "b", new RecoveryDecision(LATER, leader, ids(survivors), 1), null))
+                .isEqualTo(expected);
+    }
+}
