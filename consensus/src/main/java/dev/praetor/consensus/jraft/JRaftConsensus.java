@@ -151,7 +151,8 @@ public final class JRaftConsensus implements Consensus {
         PeersRecovery peers = startup.peers();
         meta.campaignOnlyIf(() -> repair.isIntact() && peers.isConfigured());
         RaftTransport transport = new FilteredTransport(
-                network, kind -> generation.allows(kind, System.nanoTime()) && repair.allows(kind) && peers.isConfigured());
+                network,
+                kind -> generation.allows(kind, System.nanoTime()) && repair.allows(kind) && peers.isConfigured());
         bootstrapVoters = files.isNew()
                 ? settings.initialMembers().stream().map(Member::id).toList()
                 : List.of();
@@ -175,7 +176,8 @@ public final class JRaftConsensus implements Consensus {
         node = new NodeImpl(ReplicatorWakeUps.group(), self);
         log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);
         snapshots = new SnapshotSchedule(settings, node, machine, files, timers, observer);
-        forks = new ForkGuard(node, self, files, repair, feed::latest, generation::isAwaitingSnapshot, peers::isJoining);
+        forks = new ForkGuard(
+                node, self, files, repair, feed::latest, generation::isAwaitingSnapshot, peers::isJoining);
         membership = new Membership(node, settings.self(), addresses);
         transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);
         catchUp = new CatchUp(node, timers, settings.electionTimeout());

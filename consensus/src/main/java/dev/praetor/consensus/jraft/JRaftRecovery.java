@@ -66,7 +66,7 @@ final class JRaftRecovery implements QuorumRecovery {
             NodeImpl node,
             Consumer<byte[]> append,
             Generation generation,
- PeersRecovery peers,
+            PeersRecovery peers,
             ClusterIdentity cluster,
             RaftTransport transport,
             LoggedState logged,
@@ -76,7 +76,7 @@ final class JRaftRecovery implements QuorumRecovery {
         this.node = node;
         this.append = append;
         this.generation = generation;
- this.peers = peers;
+        this.peers = peers;
         this.cluster = cluster;
         this.transport = transport;
         this.logged = logged;
@@ -151,7 +151,9 @@ final class JRaftRecovery implements QuorumRecovery {
                 (contact >= 0 && contact < timeout) || consensus.disk().isBypassed()
                         ? consensus.leadership().leaderId()
                         : "",
-                generation.decision(), peers.peers(), forks.evidence());
+                generation.decision(),
+                peers.peers(),
+                forks.evidence());
     }
 
     @Override

@@ -19,12 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param directory names the log in errors
  * @param wanted selects the commands to apply
  */
-record LogReplay(
-        RocksLog log,
-        Path directory,
-        StateMachine machine,
-        ChunkAssembler chunks,
-        Predicate<Command> wanted) {
+record LogReplay(RocksLog log, Path directory, StateMachine machine, ChunkAssembler chunks, Predicate<Command> wanted) {
     /** Applies the entries after {@code applied}, and returns the ID of the last one. */
     LogId replayAfter(LogId applied) throws IOException {
         LogId last = applied;

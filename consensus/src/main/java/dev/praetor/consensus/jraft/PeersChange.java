@@ -15,7 +15,11 @@ record PeersChange(RaftPosition old, List<Member> listed) {
     }
 
     private List<String> nonVoters() {
-        return listed.stream().filter(member -> !member.voter()).map(Member::id).sorted().toList();
+        return listed.stream()
+                .filter(member -> !member.voter())
+                .map(Member::id)
+                .sorted()
+                .toList();
     }
 
     /** Returns whether only addresses can differ, which come from gossip anyway. */

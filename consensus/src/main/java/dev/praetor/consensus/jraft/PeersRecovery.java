@@ -146,7 +146,8 @@ final class PeersRecovery {
     private void configure(NodeImpl node) throws IOException {
         Stored unfinished = appliedAfter(files.mark.synced());
         if (unfinished != null) {
-            Configuration configuration = EngineOptions.voters(unfinished.peers().voters());
+            Configuration configuration =
+                    EngineOptions.voters(unfinished.peers().voters());
             unfinished.peers().nonVoters().forEach(id -> configuration.addLearner(Peers.nonVoter(id)));
             Terms.raise(node, unfinished.term());
             Status status = node.resetPeers(configuration);

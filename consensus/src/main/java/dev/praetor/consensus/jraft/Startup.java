@@ -18,17 +18,13 @@ record Startup(RaftFiles files, Generation generation, PeersRecovery peers) {
      * @param snapshotIndex supplies the index of the snapshot that the state machine last loaded or saved
      * @throws ConsensusStartException if the member can neither use nor repair its files
      */
-    static Startup run(
-            JRaftSettings settings,
-            LongSupplier snapshotIndex,
-            FatalErrorHandler fatal) {
+    static Startup run(JRaftSettings settings, LongSupplier snapshotIndex, FatalErrorHandler fatal) {
         try {
             PrivateFiles.createDirectory(settings.directory());
             new SnapshotBackup(settings.snapshots()).revert();
             RaftFiles files =
                     new RaftFiles(settings.directory(), settings.self().id(), fatal);
-            Generation generation = new Generation(
-                    settings, files.isRetired(), files.recovery(), snapshotIndex, fatal);
+            Generation generation = new Generation(settings, files.isRetired(), files.recovery(), snapshotIndex, fatal);
             try {
                 if (files.damage() == null) {
                     open(settings, files, generation);

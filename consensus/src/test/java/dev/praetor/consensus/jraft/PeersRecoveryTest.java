@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.consensus.Commands;
+import dev.praetor.consensus.Member;
 import dev.praetor.model.recovery.ClusterIds;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.request.RestoreRequest;
@@ -136,7 +137,7 @@ final class PeersRecoveryTest {
         cluster.awaitKeys("missed", 0);
         Path aside = cluster.node("c").storage().setAside().getFirst();
         cluster.stop("a", "b", "c");
-        DurableCluster.copy(aside, cluster.files("c"));
+        DurableCluster.copy(Files.move(aside, directory.resolve("aside")), cluster.files("c"));
         recover("c", "c");
         cluster.awaitKeys("missed", 1);
     }
@@ -194,7 +195,7 @@ final class PeersRecoveryTest {
         for (String id : losers) {
             Files.createFile(cluster.files(id).resolve("repair"));
             cluster.start(id);
-            await().ignoreExceptions().untilAsserted(() -> add(id));
+            await().ignoreExceptions().untilAsserted(() -> Commands.await(cluster.leader().addMember(new Member(id, id, false))));
         }
 
         cluster.awaitKeys("recovered", keepRecovered ? 5 : 0);

@@ -120,7 +120,8 @@ class RecoveryTest {
         assertThat(has(single, "k19")).isTrue();
         set(single, "after");
         long floor = single.snapshot().floor();
-        assertThat(floor).isBetween(RestoreRequest.SKIPPED_INDEXES, single.snapshot().index() - 1);
+        assertThat(floor)
+                .isBetween(RestoreRequest.SKIPPED_INDEXES, single.snapshot().index() - 1);
         single.close();
         JRaftConsensus restarted = start("b");
         awaitLeader(List.of(restarted));

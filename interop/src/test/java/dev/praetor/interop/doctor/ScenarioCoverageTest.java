@@ -18,6 +18,7 @@ final class ScenarioCoverageTest {
                         SettingsDoctorTest.class,
                         ReplicaDoctorTest.class,
                         DiskDoctorTest.class,
+                        Class.forName("dev.praetor.interop.fault.OldCopyFaultTest"),
                         Class.forName("dev.praetor.interop.migration.DoctorWithConsulTest"))
                 .flatMap(test -> Stream.of(test.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))

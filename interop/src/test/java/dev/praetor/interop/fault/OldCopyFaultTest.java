@@ -3,23 +3,22 @@ package dev.praetor.interop.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.praetor.build.FileFault;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Profile;
 import dev.praetor.interop.agent.ReplicaComparison;
+import dev.praetor.interop.doctor.Cures;
+import dev.praetor.interop.doctor.Doctor;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.HttpConnection;
 import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
+import dev.praetor.model.doctor.Problem;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,8 @@ final class OldCopyFaultTest {
     private Path directory;
 
     @Test
-    void theMajorityKeepsItsDataAndRepairsTheOldCopy() throws IOException {
+    @Cures(Problem.HISTORIES_CONFLICT)
+    void bothSidesKeepTheirDataUntilTheOperatorRepairsTheOldCopy() throws IOException {
         Profile.require("fault");
         try (Cluster cluster = Cluster.start(Layout.of(1, false, 0, false), directory)) {
             ServerProcess first = cluster.servers().getFirst();
@@ -58,6 +58,20 @@ final class OldCopyFaultTest {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(first.log()).contains("it has newer Raft data"));
             others.getLast().start();
 
+            Operator operator = new Operator(cluster);
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(first.log()).contains("both sides keep their data"));
+            Operator.doctor(first).finds(Problem.HISTORIES_CONFLICT, "consensus/repair");
+            Doctor.Fix conflict =
+                    Operator.doctor(others.getFirst()).finds(Problem.HISTORIES_CONFLICT, "consensus/repair");
+            assertThat(conflict.message()).contains("[s1] has generation 0");
+            assertThat(operator.get(first, "/v1/kv/data/?keys&stale").body())
+                    .contains("data/alone")
+                    .doesNotContain("data/majority");
+            first.kill();
+            // This fails if the server has requested a repair by itself.
+            Files.createFile(first.data().resolve("consensus/repair"));
+            first.start();
+
             await().atMost(LIMIT).untilAsserted(() -> assertThat(first.log()).contains("repaired the Raft data"));
             for (ServerProcess server : cluster.servers()) {
                 try (HttpConnection connection = cluster.connect(server)) {
@@ -70,10 +84,8 @@ final class OldCopyFaultTest {
                     }
                 }
             }
-            try (InputStream saved = new GZIPInputStream(Files.newInputStream(
-                    FileFault.kinds(first.data().resolve("recovery")).get("consul-N.snap")))) {
-                assertThat(saved).asString(StandardCharsets.ISO_8859_1).contains("data/alone");
-            }
+            conflict.clears();
+            assertThat(first.data().resolve("consensus")).isDirectoryContaining("glob:**/damaged-*");
             others.forEach(other -> ReplicaComparison.requireNoRepair(other.data()));
             try (HttpConnection connection = cluster.connect(first, LIMIT)) {
                 ReplicaComparison.requireAgreement(

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.json.JsonTree;
 import dev.praetor.interop.agent.RaftProgress;
+import dev.praetor.interop.doctor.Doctor;
 import dev.praetor.interop.fault.cluster.Cluster;
 import dev.praetor.interop.fault.cluster.HttpConnection;
 import dev.praetor.interop.fault.cluster.HttpResponse;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +45,13 @@ record Operator(Cluster cluster) {
     }
 
     /** Runs the assertions until they pass. A server that is not listening yet counts as a failure. */
+    static Doctor doctor(ServerProcess server) {
+        String address = server.http() instanceof InetSocketAddress tcp
+                ? tcp.getHostString() + ":" + tcp.getPort()
+                : "unix://" + server.http();
+        return new Doctor(Map.of("CONSUL_HTTP_ADDR", address));
+    }
+
     static void eventually(ThrowingRunnable assertions) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(2))

@@ -173,6 +173,73 @@ final class RecoveryFaultTest {
         }
     }
 
+    @Test
+    void peersJsonBesideAWorkingClusterLeavesTheChoiceToTheOperator() throws IOException {
+        Profile.require("fault");
+        try (Cluster cluster = Cluster.start(Layout.of(3, false, 0, false), directory)) {
+            Operator operator = new Operator(cluster);
+            ServerProcess recovered = cluster.servers().getFirst();
+            List<ServerProcess> others = cluster.without(recovered);
+            ServerProcess second = others.getFirst();
+            operator.awaitApplied(recovered);
+            recovered.kill();
+            write(operator, second, "before");
+            startWithPeersFile(recovered, recovered.nodeId());
+            write(operator, recovered, "recovered");
+
+            for (ServerProcess server : others) {
+                Operator.eventually(() -> assertThat(server.log()).contains("both sides keep their data"));
+            }
+            write(operator, second, "during");
+            Operator.eventually(
+                    () -> assertThat(operator.get(second, "/v1/praetor/doctor").body())
+                            .contains("histories-conflict", "[s1] has generation 1", "[s2, s3] has generation 0"));
+            awaitKeys(operator, second, "before", "during");
+            awaitKeys(operator, recovered, "recovered");
+
+            for (ServerProcess server : others) {
+                server.kill();
+            }
+            returnTogether(List.of(second));
+            for (ServerProcess server : others) {
+                Files.createFile(server.data().resolve("consensus/repair"));
+                server.start();
+            }
+            Operator.eventually(() -> assertThat(operator.voters(recovered)).containsExactly("s1", "s2", "s3"));
+            awaitKeys(operator, second, "recovered");
+
+            // The new leader needs the vote of a listed server that lacks the file.
+            for (ServerProcess server : cluster.servers()) {
+                server.kill();
+            }
+            startWithPeersFile(recovered, recovered.nodeId(), second.nodeId(), "absent");
+            second.start();
+            write(operator, second, "second");
+            awaitKeys(operator, second, "recovered", "second");
+            assertThat(second.log()).contains("generation=2");
+        }
+    }
+
+    private static void startWithPeersFile(ServerProcess server, String... ids) throws IOException {
+        List<String> peers = new ArrayList<>();
+        for (String id : ids) {
+            peers.add("{\"id\": \"" + id + "\", \"address\": \"127.0.0.1:" + (8300 + peers.size()) + "\"}");
+        }
+        Files.writeString(server.data().resolve("raft/peers.json"), peers.toString());
+        server.start();
+    }
+
+    private static void write(Operator operator, ServerProcess server, String key) {
+        Operator.eventually(() ->
+                assertThat(operator.put(server, "/v1/kv/side/" + key, "").ok()).isTrue());
+    }
+
+    private static void awaitKeys(Operator operator, ServerProcess server, String... keys) {
+        Operator.eventually(
+                () -> assertThat(operator.get(server, "/v1/kv/side/?keys&stale").body())
+                        .isEqualToIgnoringWhitespace("[\"side/" + String.join("\",\"side/", keys) + "\"]"));
+    }
+
     private static String lostList(List<ServerProcess> lost) throws IOException {
         List<String> ids = new ArrayList<>();
         for (ServerProcess server : lost) {

@@ -137,8 +137,7 @@ public enum Problem {
             // A recovery would choose a side of the conflict.
             case QUORUM_LOST, RECOVERY_BLOCKED, NO_LEADER ->
                 cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED || cause == HISTORIES_CONFLICT;
-            case HEARTBEATS_FAILING, SERVERS_UNREACHABLE ->
-                cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
+            case HEARTBEATS_FAILING, SERVERS_UNREACHABLE -> cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
             case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, TOO_FEW_SERVERS, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();
             case UPGRADE_UNFINISHED -> cause.meansNoLeader() || cause == VOTERS_DOWN || cause == VERSIONS_DIFFER;

@@ -38,7 +38,8 @@ public final class ClusterIds {
     /** Returns an ID of the next generation on which servers with the same list of voters agree without contact. */
     public static String next(String id, List<String> voters) {
         String seed = id + "\n" + voters.stream().sorted().collect(Collectors.joining("\n"));
-        long hash = UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+        long hash =
+                UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
         return next(id, hash >>> (Long.SIZE - SUFFIX_BITS));
     }
 

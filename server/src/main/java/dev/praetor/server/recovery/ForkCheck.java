@@ -31,7 +31,8 @@ final class ForkCheck {
         // An old copy may be unable to query the leader that it rejects.
         List<String> unreachable = servers.stream()
                 .map(ForkCheck::rejectedLeader)
-                .filter(id -> !id.isEmpty() && statuses.stream().noneMatch(status -> status.id().equals(id)))
+                .filter(id -> !id.isEmpty()
+                        && statuses.stream().noneMatch(status -> status.id().equals(id)))
                 .distinct()
                 .toList();
         if (unreachable.isEmpty() && servers.stream().noneMatch(server -> conflicts(server, servers))) {
@@ -50,7 +51,8 @@ final class ForkCheck {
         for (ServerStatus server : servers) {
             Set<String> voters = Set.copyOf(server.raft().voters());
             sides.stream()
-                    .filter(side -> voters.equals(Set.copyOf(side.getFirst().raft().voters())) && !conflicts(server, side))
+                    .filter(side ->
+                            voters.equals(Set.copyOf(side.getFirst().raft().voters())) && !conflicts(server, side))
                     .findFirst()
                     .ifPresentOrElse(side -> side.add(server), () -> sides.add(new ArrayList<>(List.of(server))));
         }
@@ -58,10 +60,16 @@ final class ForkCheck {
     }
 
     private static String describe(List<ServerStatus> side) {
-        boolean hasLeader = side.stream().anyMatch(status -> !status.raft().leader().isEmpty());
+        boolean hasLeader =
+                side.stream().anyMatch(status -> !status.raft().leader().isEmpty());
         return side.stream().map(ServerStatus::node).collect(Collectors.joining(", ", "[", "]"))
-                + " has generation " + ClusterIds.generation(side.getFirst().raft().cluster())
-                + ", last index " + side.stream().mapToLong(status -> status.raft().lastIndex()).max().orElseThrow()
+                + " has generation "
+                + ClusterIds.generation(side.getFirst().raft().cluster())
+                + ", last index "
+                + side.stream()
+                        .mapToLong(status -> status.raft().lastIndex())
+                        .max()
+                        .orElseThrow()
                 + (hasLeader ? " and a leader" : " and no leader");
     }
 

@@ -33,7 +33,8 @@ sealed interface GenerationStep {
     /** Returns the response to the latest generation among the other servers, unless that is the server's own. */
     static Optional<GenerationStep> of(String self, RaftPosition own, List<ServerStatus> others) {
         List<RaftPosition> led = Stream.concat(Stream.of(own), others.stream().map(ServerStatus::raft))
-                .filter(position -> position.cluster().equals(own.cluster()) && !position.leader().isEmpty())
+                .filter(position -> position.cluster().equals(own.cluster())
+                        && !position.leader().isEmpty())
                 .toList();
         return others.stream()
                 .map(ServerStatus::raft)

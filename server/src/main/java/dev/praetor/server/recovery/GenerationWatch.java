@@ -213,7 +213,10 @@ final class GenerationWatch implements PoolListener {
             // forged, or refer to a recovered cluster that the operator has abandoned.
             reports.forEach(member -> disproved.add(member.tag(RaftClusters.TAG)));
         }
-        setIsolated(allResponded || rejoined ? List.of() : reports.stream().filter(this::isCredible).toList());
+        setIsolated(
+                allResponded || rejoined
+                        ? List.of()
+                        : reports.stream().filter(this::isCredible).toList());
         if (returning || !suspects.isEmpty()) {
             retryLater();
         }
@@ -284,13 +287,15 @@ final class GenerationWatch implements PoolListener {
     /** Acts on the latest generation in the survey. Returns false if this server retired. */
     private boolean follow(StatusSurvey survey) {
         // This server may have led a recovery in the meantime, so its position is read again.
-        GenerationStep step = GenerationStep.of(self, raft.position(), survey.statuses()).orElse(null);
+        GenerationStep step =
+                GenerationStep.of(self, raft.position(), survey.statuses()).orElse(null);
         if (step == null) {
             return true;
         }
         try {
             switch (step) {
-                case GenerationStep.AdoptDecision adopt -> raft.adopt(adopt.decision()).whenDone(_ -> {});
+                case GenerationStep.AdoptDecision adopt ->
+                    raft.adopt(adopt.decision()).whenDone(_ -> {});
                 case GenerationStep.AdoptPeers adopt -> raft.adopt(adopt.peers());
                 case GenerationStep.Dispute dispute -> raft.dispute(dispute.cluster());
                 case GenerationStep.Retire retire -> retire(retire.cluster());

@@ -54,6 +54,13 @@
  * leader's log starts after 102, it can only send a snapshot, which replaces the whole state. This also keeps the
  * command that raises the index away from earlier releases, which do not know it.
  *
+ * <h2>{@code peers.json}</h2>
+ *
+ * <p>The file starts a generation too, unless Raft's guarantees hold without one. It names voters instead of a leader,
+ * and they elect the newest log ({@code PeersRecovery} in the consensus module). Listed servers adopt that generation,
+ * and the others retire, as described below. But nothing has checked that quorum was lost, so servers that have a
+ * leader keep running, and an operator chooses a side ({@link GenerationStep}).
+ *
  * <h2>Servers that return</h2>
  *
  * <p>The handshake keeps lost servers out of the new cluster, but does not stop them from electing a leader among
@@ -72,7 +79,8 @@
  *  +----------+
  * </pre>
  *
- * <p>To <em>retire</em> is to exit and leave a marker that prevents further starts. Any member can forge gossip, so
+ * <p>To <em>retire</em> is to exit and leave a marker that prevents starts, except into a repair that an operator
+ * requests. Any member can forge gossip, so
  * gossip alone never retires a server. Releases before 0.3.0 do not check, so the recovered cluster <em>fences</em>
  * them: it sends a vote request with the highest possible term. The server stores that term, and no election can follow
  * it.

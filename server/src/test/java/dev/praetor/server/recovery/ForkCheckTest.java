@@ -27,7 +27,9 @@ final class ForkCheckTest {
     }
 
     private static String message(Surveys survey) {
-        return ForkCheck.of(survey.build().statuses(), id -> id).map(Observation::message).orElse("");
+        return ForkCheck.of(survey.build().statuses(), id -> id)
+                .map(Observation::message)
+                .orElse("");
     }
 
     @ParameterizedTest
@@ -60,7 +62,11 @@ final class ForkCheckTest {
                 .add("b", position(b, null))
                 .add("c", position(c, null)));
 
-        assertThat(Pattern.compile("\\[.*?]").matcher(message).results().map(MatchResult::group).collect(Collectors.joining()))
+        assertThat(Pattern.compile("\\[.*?]")
+                        .matcher(message)
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining()))
                 .as(name)
                 .isEqualTo(sides);
     }

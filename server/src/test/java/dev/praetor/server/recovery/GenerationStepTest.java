@@ -19,7 +19,10 @@ final class GenerationStepTest {
                 .add("d", Surveys.following("c", LATER, "cd"))
                 .add("b", Surveys.following(leaderOfB, Surveys.CLUSTER, "abc"))
                 .add("c", new RaftPosition(LATER, 1, 1, ids("cd"), List.of(), List.of(), "c", decision, peers, null));
-        return GenerationStep.of("a", Surveys.following(leaderOfA, Surveys.CLUSTER, "abc"), survey.build().statuses())
+        return GenerationStep.of(
+                        "a",
+                        Surveys.following(leaderOfA, Surveys.CLUSTER, "abc"),
+                        survey.build().statuses())
                 .orElseThrow()
                 .getClass()
                 .getSimpleName();

@@ -48,8 +48,7 @@ public final class ForkGuard implements RequestScreen, Forks {
     private volatile Function<String, Reply<Void>> admission = _ -> Reply.done();
 
     /** @param proven whether its log conflicts with a committed entry, which holds for the rest of its term */
-    private record Rival(
-            String id, LeaderRequest request, String reason, boolean proven, long seenNanos) {
+    private record Rival(String id, LeaderRequest request, String reason, boolean proven, long seenNanos) {
         boolean isActive() {
             return System.nanoTime() - seenNanos < ACTIVE.toNanos();
         }
@@ -66,7 +65,7 @@ public final class ForkGuard implements RequestScreen, Forks {
             Repair repair,
             Supplier<Leadership> leadership,
             BooleanSupplier awaitingRecovery,
- BooleanSupplier joining) {
+            BooleanSupplier joining) {
         this.node = node;
         this.self = self;
         this.files = files;
@@ -99,7 +98,8 @@ public final class ForkGuard implements RequestScreen, Forks {
             return reject(from, request, known.reason(), true);
         }
         if (joining.getAsBoolean() && mayOverwrite(from, message, committed)) {
-            repair.request("after the recovery with peers.json, the elected leader may lack writes that this server has");
+            repair.request(
+                    "after the recovery with peers.json, the elected leader may lack writes that this server has");
             return REJECTION;
         }
         if (conflicts(message, committed)) {

@@ -159,8 +159,15 @@ public final class RaftFiles {
         new RepairFile(reason, name).write(directory);
         Path aside = directory.resolve(name);
         PrivateFiles.createDirectory(aside);
-        for (String each :
-                List.of(LOG, SNAPSHOTS, MarkFile.NAME, RecoveryFiles.NAME, RecoveryFiles.SUPERSEDED, ForcedPeersFile.NAME, IdentityFile.NAME, MetaFile.NAME)) {
+        for (String each : List.of(
+                LOG,
+                SNAPSHOTS,
+                MarkFile.NAME,
+                RecoveryFiles.NAME,
+                RecoveryFiles.SUPERSEDED,
+                ForcedPeersFile.NAME,
+                IdentityFile.NAME,
+                MetaFile.NAME)) {
             Path file = directory.resolve(each);
             if (Files.notExists(file)) {
                 continue;

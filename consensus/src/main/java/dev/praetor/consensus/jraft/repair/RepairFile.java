@@ -53,7 +53,6 @@ record RepairFile(String reason, String aside) {
     }
 
     void write(Path directory) throws IOException {
-        DurableFile.replace(
-                directory.resolve(NAME), "aside=" + aside + "\nelected=\nreason=" + reason + "\n");
+        DurableFile.replace(directory.resolve(NAME), "aside=" + aside + "\nelected=\nreason=" + reason + "\n");
     }
 }

@@ -59,11 +59,15 @@
  * <p>Each side has a defense. A real leader has every committed entry, so {@link ForkGuard} rejects a leader whose
  * requests contradict one. It cannot see a contradiction in a snapshot that is simply ahead. So before a sole voter
  * adds a server that has data, it checks that this server's log ends before it became the sole voter ({@code
- * ForkWatch} in the server module). The side that faces a majority is then repaired.
+ * ForkAdmission} in the server module).
  *
- * <p>{@code peers.json} forks on purpose, because it commits each survivor's whole log. There, the election decides: a
- * survivor that conflicts with the <em>elected</em> leader sets its files aside without a confirmation, and keeps
- * voting for that leader alone. Otherwise two survivors would never have a quorum.
+ * <p>Both sides then keep their data, and {@code doctor} fails ({@code ForkCheck}). Letting a majority win would not
+ * work: each side can be a majority of its own voters, and only an operator knows which writes matter. The operator
+ * creates the file {@code repair} on the losing side. Such a member also drops its cluster ID, so the same step resolves
+ * a conflict between two generations or clusters.
+ *
+ * <p>With {@code peers.json}, the operator has already chosen: the elected survivor's log applies. A survivor that
+ * missed the election may have a newer one, so it starts a repair instead of letting the leader overwrite it.
  */
 @NullMarked
 package dev.praetor.consensus.jraft.repair;

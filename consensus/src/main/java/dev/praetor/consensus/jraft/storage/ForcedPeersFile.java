@@ -27,7 +27,11 @@ public final class ForcedPeersFile {
 
     private final Path file;
 
-    /** @param term entries of this term or a later one were written after the member applied the peers */
+    /**
+     * The contents of the file.
+     *
+     * @param term entries of this term or a later one were written after the member applied the peers
+     */
     public record Stored(ForcedPeers peers, long term) {}
 
     public ForcedPeersFile(Path directory) {
