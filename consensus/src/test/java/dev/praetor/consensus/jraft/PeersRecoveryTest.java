@@ -195,7 +195,8 @@ final class PeersRecoveryTest {
         for (String id : losers) {
             Files.createFile(cluster.files(id).resolve("repair"));
             cluster.start(id);
-            await().ignoreExceptions().untilAsserted(() -> Commands.await(cluster.leader().addMember(new Member(id, id, false))));
+            await().ignoreExceptions()
+                    .untilAsserted(() -> Commands.await(cluster.leader().addMember(new Member(id, id, false))));
         }
 
         cluster.awaitKeys("recovered", keepRecovered ? 5 : 0);

@@ -39,7 +39,7 @@ sealed interface GenerationStep {
         return others.stream()
                 .map(ServerStatus::raft)
                 .filter(other -> ClusterIds.supersedes(other.cluster(), own.cluster()))
-                .map(later -> toward(self, later, led))
+                .map(later -> toward(self, own, later, led))
                 // A server that joined after the recovery does not know the survivors.
                 .max(Comparator.comparingInt((GenerationStep step) -> ClusterIds.generation(step.cluster()))
                         .thenComparing(step -> !(step instanceof Retire)));
@@ -51,7 +51,7 @@ sealed interface GenerationStep {
      *
      * @param led the servers of the earlier generation that have a leader
      */
-    private static GenerationStep toward(String self, RaftPosition later, List<RaftPosition> led) {
+    private static GenerationStep toward(String self, RaftPosition own, RaftPosition later, List<RaftPosition> led) {
         RecoveryDecision decision = decisionOf(later);
         if (decision != null) {
             return decision.survivors().contains(self) && !decision.leader().equals(self)
@@ -62,7 +62,8 @@ sealed interface GenerationStep {
         if (peers == null) {
             return new Retire(later.cluster());
         }
-        if (peers.survivors().contains(self)
+        // A damaged server cannot be listed. It reports no log, and its repair sets its files aside.
+        if ((peers.survivors().contains(self) || own.lastIndex() == 0)
                 && !peers.voters().equals(List.of(self))
                 && led.stream().allMatch(position -> peers.voters().containsAll(position.voters()))) {
             return new AdoptPeers(later.cluster(), peers);

@@ -7,6 +7,7 @@ import dev.praetor.model.recovery.ForcedPeers;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.RecoveryDecision;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,6 +48,19 @@ final class GenerationStepTest {
             String voters, String survivors, String leaderOfA, String leaderOfB, String expected) {
         assertThat(step(leaderOfA, leaderOfB, null, new ForcedPeers(LATER, ids(voters), List.of(), ids(survivors))))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void aDamagedServerFollowsPeersJsonWithoutBeingListed() {
+        ForcedPeers peers = new ForcedPeers(LATER, ids("c"), List.of(), ids("c"));
+        Surveys survey = new Surveys()
+                .add("c", new RaftPosition(LATER, 1, 1, ids("c"), List.of(), List.of(), "c", null, peers, null));
+
+        assertThat(GenerationStep.of(
+                        "a",
+                        Surveys.position(0, 0, "abc", "", ""),
+                        survey.build().statuses()))
+                .contains(new GenerationStep.AdoptPeers(LATER, peers));
     }
 
     @ParameterizedTest
