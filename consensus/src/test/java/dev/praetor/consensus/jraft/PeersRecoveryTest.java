@@ -121,6 +121,7 @@ final class PeersRecoveryTest {
         startWithData("a", "b", "c", "d", "e");
         cluster.stop("a", "b");
         cluster.write("missed", 1);
+        cluster.awaitKeys("missed", 1);
         cluster.stop("c", "d", "e");
         recover("a", "a", "b", "c");
         recover("b", "a", "b", "c");

@@ -80,10 +80,9 @@
  * </pre>
  *
  * <p>To <em>retire</em> is to exit and leave a marker that prevents starts, except into a repair that an operator
- * requests. Any member can forge gossip, so
- * gossip alone never retires a server. Releases before 0.3.0 do not check, so the recovered cluster <em>fences</em>
- * them: it sends a vote request with the highest possible term. The server stores that term, and no election can follow
- * it.
+ * requests. Any member can forge gossip, so gossip alone never retires a server. Releases before 0.3.0 do not check, so
+ * the recovered cluster <em>fences</em> them: it sends a vote request with the highest possible term. The server stores
+ * that term, and no election can follow it.
  *
  * <p>This protection is best effort. Lost servers that reach no agent with news of the recovery cannot tell it from an
  * ordinary outage, and do elect a leader. That is why the operator must keep them stopped.
