@@ -55,8 +55,8 @@ record FaultRun(String title, Layout layout, List<String> faults, long seed) {
         assertThat(faults).as("the faults for %s", title).isNotEmpty().isSubsetOf(Nemeses.namesFor(layout));
         List<Duration> recoveries = new ArrayList<>();
         try (Cluster cluster = Cluster.start(withJvmOptions().with("agentless { agent_api = true }"), directory);
-                LockedJobs jobs = layout.servers() > 1 ? new LockedJobs(cluster, directory) : null;
                 AgentWithoutGossip agent = layout.servers() > 1 ? new AgentWithoutGossip(cluster) : null;
+                LockedJobs jobs = layout.servers() > 1 ? new LockedJobs(cluster, directory) : null;
                 Workload workload = Workload.start(cluster, random.split());
                 TimelineWorkload timeline =
                         layout.servers() > 1 ? TimelineWorkload.start(cluster, random.split()) : null) {
