@@ -10,6 +10,7 @@ import dev.praetor.model.session.Session;
 import dev.praetor.state.Machine;
 import dev.praetor.state.catalog.ListNodeChecks;
 import dev.praetor.state.kv.GetKey;
+import dev.praetor.state.kv.LostLocks;
 import dev.praetor.state.table.Scope;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,10 @@
-package dev.praetor.state.session;
+package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.session.Session;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.kv.KeyReads;
-import dev.praetor.state.kv.KeyTables;
+import dev.praetor.state.session.GetSession;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Names;
 import dev.praetor.state.table.StateReader;
