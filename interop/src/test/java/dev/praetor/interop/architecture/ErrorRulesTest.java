@@ -47,7 +47,6 @@ final class ErrorRulesTest {
                         "ErrorMessages",
                         "Failures",
                         "H2PingProber",
-                        "Remedies",
                         "RocksLog",
                         "SocketErrors",
                         "StartRules",
