@@ -351,7 +351,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
+          <!-- One JVM imports the classes once for all rules, and runs long enough for the optimizing compiler. -->
+          <forkCount>1</forkCount>
+          <argLine>${test.flags} -XX:TieredStopAtLevel=4 -Xms1g</argLine>
           <includes>
             <include>**/architecture/*Test.java</include>
           </includes>
