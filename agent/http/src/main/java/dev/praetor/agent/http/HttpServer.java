@@ -25,6 +25,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -48,6 +49,12 @@ public final class HttpServer implements AutoCloseable {
 
     /** How long {@link #drain} waits for requests. */
     private static final int DRAIN_SECONDS = 5;
+
+    /**
+     * How long {@link #drain} leaves idle connections open. A write that crosses the close has an unknown outcome, so a
+     * busy client must learn of the close from a response.
+     */
+    private static final Duration IDLE_GRACE = Duration.ofMillis(250);
 
     /**
      * The maximum number of unsent bytes that the kernel buffers per client. Without a limit it accepts megabytes at
@@ -205,12 +212,17 @@ public final class HttpServer implements AutoCloseable {
 
     /**
      * Stops listening, and blocks until the requests in progress have their responses, for a few seconds at most.
-     * Blocking queries respond at once with the current result. Streamed responses may never end, so they get a second.
+     * Blocking queries respond early with the current result. Streamed responses may never end, so they get a second.
      */
     public void drain() {
+        drain(IDLE_GRACE);
+    }
+
+    void drain(Duration idleGrace) {
         listeners.close().awaitUninterruptibly();
         serverContext.draining().set(true);
         signal(Http2Gate.Event.SHUTDOWN);
+        connections.newCloseFuture().awaitUninterruptibly(idleGrace.toMillis());
         signal(Http2Gate.Event.DRAIN);
         // A connection that was just accepted joins the group on its own loop.
         loops.keySet().forEach(loop -> loop.submit(() -> {}).awaitUninterruptibly(CLOSE_MILLIS));

@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
@@ -309,6 +310,22 @@ class ExchangeTest {
                     .contains("Connection: close")
                     .endsWith("true");
             await().until(() -> server.streamsStopped.get() == 1);
+            drain.join();
+        }
+    }
+
+    @Test
+    void drainAnnouncesTheCloseToAClientThatKeepsWriting() throws IOException, InterruptedException {
+        try (RawClient client = server.connect()) {
+            client.send(get("/v1/exact")).readResponse();
+
+            Thread drain = Thread.ofPlatform().start(() -> server.drain(Duration.ofMinutes(1)));
+
+            await().until(() -> drain.getState() == Thread.State.TIMED_WAITING);
+            assertThat(client.send(put("/v1/echo/k", "last")).readResponse())
+                    .contains("Connection: close")
+                    .endsWith("PUT k last");
+            client.shutdownOutput();
             drain.join();
         }
     }

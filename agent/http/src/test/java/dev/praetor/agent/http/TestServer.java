@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -181,6 +182,10 @@ final class TestServer implements AutoCloseable {
 
     void drain() {
         server.drain();
+    }
+
+    void drain(Duration idleGrace) {
+        server.drain(idleGrace);
     }
 
     void stopListening() {
