@@ -89,6 +89,18 @@ class ThreeServerLeaderTasksTest {
     }
 
     @Test
+    void isolatedLeaderConfirmsNoRenewal() {
+        String holder = session(first);
+        cluster.consensus.isolate(List.of(TestCluster.id(0)));
+        assertThat(first.node.consensus().leadership().leading()).isTrue();
+        var renewal = first.start(SessionMethods.RENEW, new SessionSpecificRequest("", holder, "", TestServer.DEFAULT));
+        assertThat(renewal.isDone()).isFalse();
+        changeLeader();
+        second.advance(Duration.ofSeconds(3));
+        assertThat(renewal.value().sessions()).hasSize(1);
+    }
+
+    @Test
     void newLeaderEnforcesLockDelay() { // rows 2.9, 3.2
         String holder = session(first);
         assertThat(first.key("lock", "leader", "1", holder)).isTrue();

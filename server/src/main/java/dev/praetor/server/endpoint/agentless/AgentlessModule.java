@@ -11,6 +11,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.server.agentless.RestoredDefinitions;
 import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.RecentLeadership;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
 import dev.praetor.server.module.CommitListeners;

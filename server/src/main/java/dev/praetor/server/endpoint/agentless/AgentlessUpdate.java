@@ -10,6 +10,7 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.server.auth.Authors;
 import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.RecentLeadership;
 import dev.praetor.server.endpoint.Responses;
 
 /** Receives the heartbeat of a cluster-owned TTL check. */

@@ -6,6 +6,7 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.session.Session;
 import dev.praetor.protocol.SessionMethods;
+import dev.praetor.server.endpoint.RecentLeadership;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.server.module.CommitListeners;
 import dev.praetor.server.module.ModuleRegistry;
@@ -74,7 +75,9 @@ public final class SessionModule implements ServerModule {
         registry.method(SessionMethods.GET, new SessionGet(watches));
         registry.method(SessionMethods.LIST, new SessionList(watches));
         registry.method(SessionMethods.NODE_SESSIONS, new SessionNodeSessions(watches));
-        registry.method(SessionMethods.RENEW, new SessionRenew(consensus, expiry));
+        registry.method(
+                SessionMethods.RENEW,
+                new SessionRenew(consensus, expiry, new RecentLeadership(consensus, tools.clock())));
     }
 
     public LockDelayTracker lockDelays() {

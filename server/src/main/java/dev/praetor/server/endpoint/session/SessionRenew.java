@@ -11,6 +11,7 @@ import dev.praetor.model.session.Session;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
+import dev.praetor.server.endpoint.RecentLeadership;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.session.GetSession;
@@ -19,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Resets a session's TTL on the leader. Writes nothing, so no index changes (semantics.md 3.2, 3.5). */
-public record SessionRenew(Consensus consensus, SessionExpiry expiry)
+public record SessionRenew(Consensus consensus, SessionExpiry expiry, RecentLeadership leadership)
         implements ServiceMethod<SessionSpecificRequest, IndexedSessions> {
 
     @Override
@@ -28,10 +29,11 @@ public record SessionRenew(Consensus consensus, SessionExpiry expiry)
         QueryMeta meta = new QueryMeta(Math.max(1, found.index()), Duration.ZERO, true, "", false, 0, false);
         Session session = found.value();
         if (session == null) {
-            return Reply.of(Responses.unshared(new IndexedSessions(null, meta)));
+            return leadership.confirm().map(_ -> Responses.unshared(new IndexedSessions(null, meta)));
         }
         permissions.require(Resource.SESSION, Access.WRITE, session.node());
         expiry.renew(session);
-        return Reply.of(Responses.unshared(new IndexedSessions(List.of(session), meta)));
+        // A lock holder keeps working on this response, so a deposed leader must not send it.
+        return leadership.confirm().map(_ -> Responses.unshared(new IndexedSessions(List.of(session), meta)));
     }
 }

@@ -38,6 +38,7 @@ import dev.praetor.server.ServerRelease;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.endpoint.RecentLeadership;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.agentless.CheckDefinitions;
 import dev.praetor.state.agentless.StoredDefinition;
