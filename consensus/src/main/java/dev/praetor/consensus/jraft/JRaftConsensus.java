@@ -177,7 +177,7 @@ public final class JRaftConsensus implements Consensus {
         log.onSynced(new LogCache(node, EngineOptions.LOG_CACHE_BYTES)::trim);
         snapshots = new SnapshotSchedule(settings, node, machine, files, timers, observer);
         forks = new ForkGuard(
-                node, self, files, repair, feed::latest, generation::isAwaitingSnapshot, peers::isJoining);
+                node, self, files, repair, feed::latest, generation::isAwaitingSnapshot, peers::startedGenerationAfter);
         membership = new Membership(node, settings.self(), addresses);
         transfer = new LeadershipTransfer(node, feed, timers, () -> electionTimeout);
         catchUp = new CatchUp(node, timers, settings.electionTimeout());

@@ -169,17 +169,13 @@ final class PeersRecovery {
         return last == null ? null : last.peers();
     }
 
-    /** Returns whether this member has moved to a new generation, but holds none of its entries yet. */
-    boolean isJoining() {
-        return startedGenerationAfter(files.mark.synced());
-    }
-
     /** Returns whether this member has moved to a new generation, but has applied none of its commands yet. */
     boolean mustSkipIndexes() {
         return startedGenerationAfter(files.mark.committed());
     }
 
-    private boolean startedGenerationAfter(Position entry) {
+    /** Returns whether this member has moved to a new generation that is later than an entry. */
+    boolean startedGenerationAfter(Position entry) {
         Stored last = appliedAfter(entry);
         return last != null && last.peers().startsGeneration();
     }

@@ -144,6 +144,28 @@ final class PeersRecoveryTest {
     }
 
     @Test
+    void aVoteInALaterElectionDoesNotLetASnapshotOverwriteANewerSurvivor() throws IOException {
+        startWithData("a", "b", "c", "d", "e");
+        cluster.stop("a", "b");
+        cluster.write("missed", 1);
+        cluster.awaitKeys("missed", 1);
+        cluster.stop("c", "d", "e");
+        recover("a", "a", "b", "c");
+        recover("b", "a", "b", "c");
+        await().ignoreExceptions().untilAsserted(() -> cluster.writeAndSnapshot("first", 5));
+        cluster.writeAndSnapshot("second", 1);
+        cluster.stop("a", "b");
+
+        cluster.start("a");
+        recover("c", "a", "b", "c");
+        cluster.restartOnRequest("c");
+        cluster.start("b");
+
+        cluster.awaitKeys("second", 1);
+        assertThat(cluster.node("c").storage().setAside()).hasSize(1);
+    }
+
+    @Test
     void aListedMemberWithoutDataReceivesIt() throws IOException {
         startWithData("a", "b", "c");
         cluster.stop("a", "b", "c");

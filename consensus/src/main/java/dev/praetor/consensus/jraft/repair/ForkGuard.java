@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +43,7 @@ public final class ForkGuard implements RequestScreen, Forks {
     private final Repair repair;
     private final Supplier<Leadership> leadership;
     private final BooleanSupplier awaitingRecovery;
-    private final BooleanSupplier joining;
+    private final Predicate<Position> predatesRecovery;
 
     private volatile @Nullable Rival rival;
     private volatile Function<String, Reply<Void>> admission = _ -> Reply.done();
@@ -56,7 +57,7 @@ public final class ForkGuard implements RequestScreen, Forks {
 
     /**
      * @param awaitingRecovery whether the member has agreed to take a snapshot that may lack committed entries
-     * @param joining whether {@code peers.json} has moved the member to a generation of which it has no entry yet
+     * @param predatesRecovery whether {@code peers.json} has moved the member to a later generation than an entry's
      */
     public ForkGuard(
             NodeImpl node,
@@ -65,14 +66,14 @@ public final class ForkGuard implements RequestScreen, Forks {
             Repair repair,
             Supplier<Leadership> leadership,
             BooleanSupplier awaitingRecovery,
-            BooleanSupplier joining) {
+            Predicate<Position> predatesRecovery) {
         this.node = node;
         this.self = self;
         this.files = files;
         this.repair = repair;
         this.leadership = leadership;
         this.awaitingRecovery = awaitingRecovery;
-        this.joining = joining;
+        this.predatesRecovery = predatesRecovery;
     }
 
     @Override
@@ -97,7 +98,7 @@ public final class ForkGuard implements RequestScreen, Forks {
         if (known != null && known.proven() && known.request().equals(request)) {
             return reject(from, request, known.reason(), true);
         }
-        if (joining.getAsBoolean() && mayOverwrite(from, message, committed)) {
+        if (predatesRecovery.test(files.mark.synced()) && mayOverwrite(from, message, committed)) {
             repair.request(
                     "after the recovery with peers.json, the elected leader may lack writes that this server has");
             return REJECTION;
@@ -120,11 +121,16 @@ public final class ForkGuard implements RequestScreen, Forks {
     /**
      * Returns whether the leader that the survivors have elected could replace an acknowledged write. A vote for it has
      * compared the two logs. Without one, any entry may have been acknowledged, and a snapshot hides what it replaces.
+     * A snapshot of the new generation shows that the others have committed without this member. Their higher term then
+     * wins its vote whatever they lack, so that vote proves nothing.
      */
     private boolean mayOverwrite(String leader, Message request, Position committed) {
-        return files.meta.getVotedFor().equals(Peers.peer(leader))
-                ? conflicts(request, committed)
-                : request instanceof InstallSnapshotRequest || conflicts(request, files.mark.synced());
+        boolean voted = files.meta.getVotedFor().equals(Peers.peer(leader));
+        if (request instanceof InstallSnapshotRequest install
+                && (!voted || !predatesRecovery.test(Position.of(install.getMeta())))) {
+            return true;
+        }
+        return conflicts(request, voted ? committed : files.mark.synced());
     }
 
     /** Returns whether a leader's request names an entry that cannot be in the same log as a committed one. */
