@@ -14,13 +14,15 @@ import java.util.stream.Collectors;
  *
  * <p>A new cluster has a UUID as its ID, and generation 0. A recovery keeps the first half of the ID and replaces the
  * rest with the generation and a unique suffix: {@code 8f14e45f-ceea-367a-g000001-5a36dedd4}. The length is unchanged,
- * so earlier releases store and compare such IDs too, and reject Raft messages from other generations.
+ * so earlier releases store and compare such IDs too, and reject Raft messages from other generations. The suffix
+ * begins with {@code 000} after {@code peers.json}, because a server that joins later knows nothing else about the recovery.
  */
 public final class ClusterIds {
     private static final int LENGTH = 36;
     private static final int LINEAGE_LENGTH = 18;
     private static final int SUFFIX_BITS = 36;
-    private static final Pattern RECOVERED = Pattern.compile(".{18}-g([0-9]{6})-[0-9a-f]{9}");
+    private static final int FORCED_SUFFIX_BITS = 24;
+    private static final Pattern RECOVERED = Pattern.compile(".{18}-g([0-9]{6})-([0-9a-f]{9})");
 
     private ClusterIds() {}
 
@@ -30,9 +32,15 @@ public final class ClusterIds {
         return recovered.matches() ? Integer.parseInt(recovered.group(1)) : 0;
     }
 
+    /** Returns whether {@code peers.json} began this generation. One in 4,096 random IDs from before 0.7.0 looks so too. */
+    public static boolean isForced(String id) {
+        Matcher recovered = RECOVERED.matcher(id);
+        return recovered.matches() && Long.parseLong(recovered.group(2), 16) < 1L << FORCED_SUFFIX_BITS;
+    }
+
     /** Returns an ID of the next generation. The random part keeps two independent recoveries from merging. */
     public static String next(String id, RandomGenerator random) {
-        return next(id, random.nextLong(1L << SUFFIX_BITS));
+        return next(id, Math.max(1L << FORCED_SUFFIX_BITS, random.nextLong(1L << SUFFIX_BITS)));
     }
 
     /** Returns an ID of the next generation on which servers with the same list of voters agree without contact. */
@@ -40,7 +48,7 @@ public final class ClusterIds {
         String seed = id + "\n" + voters.stream().sorted().collect(Collectors.joining("\n"));
         long hash =
                 UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
-        return next(id, hash >>> (Long.SIZE - SUFFIX_BITS));
+        return next(id, hash >>> (Long.SIZE - FORCED_SUFFIX_BITS));
     }
 
     private static String next(String id, long suffix) {

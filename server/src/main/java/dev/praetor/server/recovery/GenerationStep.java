@@ -42,7 +42,8 @@ sealed interface GenerationStep {
                 .map(later -> toward(self, own, later, led))
                 // A server that joined after the recovery does not know the survivors.
                 .max(Comparator.comparingInt((GenerationStep step) -> ClusterIds.generation(step.cluster()))
-                        .thenComparing(step -> !(step instanceof Retire)));
+                        .thenComparing(step -> !(step instanceof Retire))
+                        .thenComparing(step -> !(step instanceof Dispute)));
     }
 
     /**
@@ -59,16 +60,16 @@ sealed interface GenerationStep {
                     : new Retire(later.cluster());
         }
         ForcedPeers peers = later.forcedPeers();
-        if (peers == null) {
-            return new Retire(later.cluster());
-        }
         // A damaged server cannot be listed. It reports no log, and its repair sets its files aside.
-        if ((peers.survivors().contains(self) || own.lastIndex() == 0)
+        if (peers != null
+                && (peers.survivors().contains(self) || own.lastIndex() == 0)
                 && !peers.voters().equals(List.of(self))
                 && led.stream().allMatch(position -> peers.voters().containsAll(position.voters()))) {
             return new AdoptPeers(later.cluster(), peers);
         }
-        return led.isEmpty() ? new Retire(later.cluster()) : new Dispute(later.cluster());
+        return led.isEmpty() || !ClusterIds.isForced(later.cluster())
+                ? new Retire(later.cluster())
+                : new Dispute(later.cluster());
     }
 
     /** Returns the decision that began a server's generation, or null if the server has none. */

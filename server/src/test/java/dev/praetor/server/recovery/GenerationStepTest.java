@@ -14,12 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Server a, one of the voters a, b and c, finds that c has a later generation, which d has joined since. */
 final class GenerationStepTest {
     private static final String LATER = ClusterIds.next(Surveys.CLUSTER, List.of("c"));
+    private static final String DECIDED = ClusterIds.next(Surveys.CLUSTER, () -> 0L);
 
     private static String step(String leaderOfA, String leaderOfB, RecoveryDecision decision, ForcedPeers peers) {
+        String later = decision == null ? LATER : decision.cluster();
         Surveys survey = new Surveys()
-                .add("d", Surveys.following("c", LATER, "cd"))
+                .add("d", Surveys.following("c", later, "cd"))
                 .add("b", Surveys.following(leaderOfB, Surveys.CLUSTER, "abc"))
-                .add("c", new RaftPosition(LATER, 1, 1, ids("cd"), List.of(), List.of(), "c", decision, peers, null));
+                .add("c", new RaftPosition(later, 1, 1, ids("cd"), List.of(), List.of(), "c", decision, peers, null));
         return GenerationStep.of(
                         "a",
                         Surveys.following(leaderOfA, Surveys.CLUSTER, "abc"),
@@ -50,6 +52,19 @@ final class GenerationStepTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, a, Dispute", "true, '', Retire", "false, a, Retire"})
+    void theStepIsTheSameIfOnlyAServerThatJoinedLaterResponds(boolean peersJson, String leader, String expected) {
+        Surveys survey = new Surveys().add("d", Surveys.following("c", peersJson ? LATER : DECIDED, "cd"));
+
+        assertThat(GenerationStep.of(
+                        "a",
+                        Surveys.following(leader, Surveys.CLUSTER, "abc"),
+                        survey.build().statuses()))
+                .map(step -> step.getClass().getSimpleName())
+                .contains(expected);
+    }
+
     @Test
     void aDamagedServerFollowsPeersJsonWithoutBeingListed() {
         ForcedPeers peers = new ForcedPeers(LATER, ids("c"), List.of(), ids("c"));
@@ -66,7 +81,7 @@ final class GenerationStepTest {
     @ParameterizedTest
     @CsvSource({"c, ac, AdoptDecision", "c, c, Retire", "a, ac, Retire"})
     void aDecisionOverridesALeader(String leader, String survivors, String expected) {
-        assertThat(step("b", "b", new RecoveryDecision(LATER, leader, ids(survivors), 1), null))
+        assertThat(step("b", "b", new RecoveryDecision(DECIDED, leader, ids(survivors), 1), null))
                 .isEqualTo(expected);
     }
 }
