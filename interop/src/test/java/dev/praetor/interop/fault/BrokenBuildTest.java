@@ -76,17 +76,22 @@ final class BrokenBuildTest {
                 Awaitility.await()
                         .atMost(Duration.ofMinutes(1))
                         .until(() -> workload.tally().total() > before + 300);
-                isolateLeader(cluster);
+                ServerProcess deposed = isolateLeader(cluster);
                 // The followers elect a new leader. The old leader keeps acknowledging writes until it notices.
                 sleep(Duration.ofSeconds(8));
                 cluster.heal();
+                // Its history now conflicts with the others', so an operator has to discard it.
+                deposed.kill();
+                Files.writeString(deposed.data().resolve("consensus/repair"), "");
+                deposed.start();
                 cluster.awaitWritable(Duration.ofSeconds(90));
+                Awaitility.await().until(() -> Files.notExists(deposed.data().resolve("consensus/repair")));
             }
             assertViolations(workload.evaluate());
         }
     }
 
-    private static void isolateLeader(Cluster cluster) throws IOException {
+    private static ServerProcess isolateLeader(Cluster cluster) throws IOException {
         ServerProcess leader = cluster.leader().orElseThrow();
         for (ServerProcess other : cluster.servers()) {
             if (other != leader) {
@@ -94,6 +99,7 @@ final class BrokenBuildTest {
                 cluster.cut(other, leader);
             }
         }
+        return leader;
     }
 
     private static CheckResult assertViolations(CheckResult checkResult) {
