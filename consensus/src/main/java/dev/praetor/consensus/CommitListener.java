@@ -1,8 +1,11 @@
 package dev.praetor.consensus;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import java.time.Duration;
+import java.util.Map;
 
 /**
  * Receives committed changes in order on the apply thread, right after the snapshot is published. Must be fast and must
@@ -52,4 +55,13 @@ public interface CommitListener {
      * it runs on the snapshot's thread and may block.
      */
     default void beforeSnapshot() {}
+
+    /**
+     * Called when a Raft snapshot begins, to collect the remaining lock delay of each key. Delays run by each server's
+     * clock and are not part of the state, so the snapshot has to carry them in place of the entries that started them.
+     */
+    default void saveLockDelays(Map<Bytes, Duration> delays) {}
+
+    /** Called with the lock delays of a Raft snapshot, before its state is published. */
+    default void loadLockDelays(Map<Bytes, Duration> delays) {}
 }

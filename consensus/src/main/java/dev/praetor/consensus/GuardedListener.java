@@ -1,9 +1,12 @@
 package dev.praetor.consensus;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import java.time.Duration;
+import java.util.Map;
 
 /** Wraps a listener so that its exceptions are logged and counted instead of stopping the apply thread. */
 public final class GuardedListener implements CommitListener {
@@ -49,5 +52,15 @@ public final class GuardedListener implements CommitListener {
     @Override
     public void discarded() {
         Tasks.run(TASK, listener::discarded);
+    }
+
+    @Override
+    public void saveLockDelays(Map<Bytes, Duration> delays) {
+        Tasks.run(TASK, () -> listener.saveLockDelays(delays));
+    }
+
+    @Override
+    public void loadLockDelays(Map<Bytes, Duration> delays) {
+        Tasks.run(TASK, () -> listener.loadLockDelays(delays));
     }
 }

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.Bytes;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.CommandCodec;
@@ -32,6 +33,9 @@ import dev.praetor.state.modules.MessageType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -213,7 +217,9 @@ final class RaftStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        SnapshotContent content = new SnapshotContent(published(), chunks.partial());
+        Map<Bytes, Duration> lockDelays = new HashMap<>();
+        listener.saveLockDelays(lockDelays);
+        SnapshotContent content = new SnapshotContent(published(), chunks.partial(), lockDelays);
         long index = appliedIndex;
         long term = appliedTerm;
         // Encoding takes seconds, and on a small machine there may be only one carrier for all virtual threads.
@@ -252,6 +258,7 @@ final class RaftStateMachine extends StateMachineAdapter {
             SnapshotContent content = SnapshotContent.load(machine.schema(), directory, this::makeRoom);
             machine.restore(content.state());
             chunks.restore(content.partial());
+            listener.loadLockDelays(content.lockDelays());
         } catch (IOException | RuntimeException cause) {
             published.set(machine.snapshot());
             fail("cannot read the Raft snapshot in " + directory + ": " + cause.getMessage(), cause);

@@ -1,5 +1,6 @@
 package dev.praetor.consensus.jraft;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.consensus.jraft.snapshot.SnapshotFile;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.schema.Schema;
@@ -12,15 +13,25 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
-/** The body of a {@link SnapshotFile}: a magic number, a version, the chunks of any incomplete command and the state. */
-record SnapshotContent(StateSnapshot state, PartialCommand partial) implements SnapshotFile.Body {
+/**
+ * The body of a {@link SnapshotFile}: a magic number, a version, the chunks of any incomplete command, the state and the
+ * remaining lock delays. Releases before 0.7.0 write no lock delays, and stop reading before them.
+ */
+record SnapshotContent(StateSnapshot state, PartialCommand partial, Map<Bytes, Duration> lockDelays)
+        implements SnapshotFile.Body {
     private static final int MAGIC = 0x50524154;
     private static final int VERSION = 2;
     /** The format version that predates chunked commands. */
     private static final int WITHOUT_PARTIAL = 1;
+
+    /** {@code PRATLOCK}. Neither the footer nor the checksum, one of which otherwise follows the state, begins so. */
+    private static final long LOCK_DELAYS_MAGIC = 0x5052_4154_4c4f_434bL;
 
     private static final int CHUNK = 1 << 16;
 
@@ -30,6 +41,7 @@ record SnapshotContent(StateSnapshot state, PartialCommand partial) implements S
         out.writeInt(VERSION);
         writePartial(partial, out);
         InternalSnapshot.write(state, out);
+        writeLockDelays(out);
     }
 
     /**
@@ -48,7 +60,7 @@ record SnapshotContent(StateSnapshot state, PartialCommand partial) implements S
                 throw new IOException("the snapshot " + file + " has unsupported version " + version);
             }
             PartialCommand partial = version == WITHOUT_PARTIAL ? PartialCommand.NONE : readPartial(in);
-            return new SnapshotContent(InternalSnapshot.read(schema, in), partial);
+            return new SnapshotContent(InternalSnapshot.read(schema, in), partial, readLockDelays(in));
         }
     }
 
@@ -73,6 +85,26 @@ record SnapshotContent(StateSnapshot state, PartialCommand partial) implements S
             chunks.add(in.readNBytes(in.readInt()));
         }
         return new PartialCommand(term, command, count, chunks);
+    }
+
+    private void writeLockDelays(DataOutputStream out) throws IOException {
+        out.writeLong(LOCK_DELAYS_MAGIC);
+        out.writeInt(lockDelays.size());
+        for (Map.Entry<Bytes, Duration> delay : lockDelays.entrySet()) {
+            out.writeInt(delay.getKey().length());
+            out.write(delay.getKey().array());
+            out.writeLong(delay.getValue().toNanos());
+        }
+    }
+
+    private static Map<Bytes, Duration> readLockDelays(DataInputStream in) throws IOException {
+        Map<Bytes, Duration> delays = new HashMap<>();
+        if (in.readLong() == LOCK_DELAYS_MAGIC) {
+            for (int left = in.readInt(); left > 0; left--) {
+                delays.put(Bytes.wrap(in.readNBytes(in.readInt())), Duration.ofNanos(in.readLong()));
+            }
+        }
+        return delays;
     }
 
     private static DataInputStream open(Path file, Runnable makeRoom) throws IOException {

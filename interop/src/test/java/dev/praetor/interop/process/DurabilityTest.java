@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.build.Seed;
 import dev.praetor.interop.agent.TestAgent;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,6 +69,48 @@ final class DurabilityTest {
         agent.kill();
         Awaitility.await().until(writer::isDone);
         return next.get();
+    }
+
+    @Test
+    void lockDelaySurvivesARestartFromARaftSnapshot() {
+        List<String> flags = List.of(
+                "-server",
+                "-bootstrap",
+                "-node=one",
+                "-data-dir=" + directory.resolve("data"),
+                "-hcl=raft_snapshot_threshold = 1",
+                "-hcl=raft_snapshot_interval = \"100ms\"");
+        String contender;
+        try (TestAgent agent = TestAgent.start(directory, flags)) {
+            String holder = createSession(agent);
+            contender = createSession(agent);
+            assertThat(agent.put("/v1/kv/lost?acquire=" + holder, "").body()).isEqualTo("true");
+            assertThat(agent.put("/v1/session/destroy/" + holder, "").body()).isEqualTo("true");
+            long destroyed = raftStat(agent, "last_log_index");
+            Awaitility.await().until(() -> raftStat(agent, "last_snapshot_index") >= destroyed);
+            agent.kill();
+        }
+        try (TestAgent agent = TestAgent.start(directory, flags)) {
+            assertThat(agent.put("/v1/kv/lost?acquire=" + contender, "").body()).isEqualTo("false");
+            assertThat(agent.put("/v1/kv/free?acquire=" + contender, "").body()).isEqualTo("true");
+        }
+    }
+
+    private static String createSession(TestAgent agent) {
+        return field(
+                agent.put("/v1/session/create", "{\"LockDelay\": \"60s\", \"NodeChecks\": []}")
+                        .body(),
+                "ID");
+    }
+
+    private static long raftStat(TestAgent agent, String name) {
+        return Long.parseLong(field(agent.get("/v1/agent/self").body(), name));
+    }
+
+    private static String field(String json, String name) {
+        Matcher value = Pattern.compile("\"" + name + "\":\"([^\"]*)").matcher(json);
+        assertThat(value.find()).as(json).isTrue();
+        return value.group(1);
     }
 
     @Test

@@ -1,11 +1,14 @@
 package dev.praetor.server.module;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -90,6 +93,20 @@ public final class CommitListeners implements CommitListener {
     public void discarded() {
         for (Named each : listeners) {
             Tasks.run(each.name(), each.listener()::discarded);
+        }
+    }
+
+    @Override
+    public void saveLockDelays(Map<Bytes, Duration> delays) {
+        for (Named each : listeners) {
+            Tasks.run(each.name(), () -> each.listener().saveLockDelays(delays));
+        }
+    }
+
+    @Override
+    public void loadLockDelays(Map<Bytes, Duration> delays) {
+        for (Named each : listeners) {
+            Tasks.run(each.name(), () -> each.listener().loadLockDelays(delays));
         }
     }
 }

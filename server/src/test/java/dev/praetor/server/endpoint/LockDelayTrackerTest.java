@@ -15,7 +15,9 @@ import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.precondition.Effects;
 import dev.praetor.state.precondition.Fact;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,11 +38,15 @@ class LockDelayTrackerTest {
     @Test
     void raftSnapshotsStartAndKeepDelaysButARestoreEndsThem() {
         Command destroy = loseLockUnnoticed();
+        tracker.loadLockDelays(Map.of(KEY, DELAY));
         tracker.replaced(state());
         assertThat(tracker.remaining(KEY)).isEqualTo(DELAY);
         server.advance(Duration.ofSeconds(5));
         tracker.replaced(state());
         assertThat(tracker.remaining(KEY)).isEqualTo(DELAY.minusSeconds(5));
+        Map<Bytes, Duration> saved = new HashMap<>();
+        tracker.saveLockDelays(saved);
+        assertThat(saved).isEqualTo(Map.of(KEY, DELAY.minusSeconds(5)));
         tracker.restored(state(), destroy);
         assertThat(tracker.remaining(KEY)).isZero();
     }

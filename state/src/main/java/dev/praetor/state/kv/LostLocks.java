@@ -4,11 +4,8 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.session.Session;
 import dev.praetor.state.ChangeSet;
-import dev.praetor.state.session.GetSession;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Names;
-import dev.praetor.state.table.StateReader;
-import dev.praetor.state.tree.Cursor;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,28 +36,6 @@ public final class LostLocks {
                 if (delay.isPositive()) {
                     delays.put(before.key(), delay);
                 }
-            }
-        }
-        return delays;
-    }
-
-    /**
-     * Like {@link #from(ChangeSet)}, when the commands between two states are unknown. A key that is free and whose
-     * holder is gone counts as lost, although the holder may have released it first.
-     */
-    public static Map<Bytes, Duration> between(StateReader before, StateReader after) {
-        Map<Bytes, Duration> delays = new LinkedHashMap<>();
-        Cursor<DirEntry> locked =
-                before.table(KeyTables.KEYS).rows(KeyTables.KEYS_BY_SESSION).prefix(new byte[0]);
-        while (locked.next()) {
-            Session holder = GetSession.find(before, locked.value().session());
-            DirEntry current = KeyReads.get(after, locked.value().key());
-            boolean free = current == null || current.session().isEmpty();
-            if (free
-                    && holder != null
-                    && holder.lockDelay().isPositive()
-                    && GetSession.find(after, holder.id()) == null) {
-                delays.put(locked.value().key(), holder.lockDelay());
             }
         }
         return delays;

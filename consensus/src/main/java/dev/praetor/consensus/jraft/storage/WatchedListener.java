@@ -1,10 +1,12 @@
 package dev.praetor.consensus.jraft.storage;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.time.Duration;
+import java.util.Map;
 
 /** Reports a commit listener that hangs on a file, such as the history journal, as a stalled disk. */
 public record WatchedListener(CommitListener next, DiskWatch disk) implements CommitListener {
@@ -52,5 +54,15 @@ public record WatchedListener(CommitListener next, DiskWatch disk) implements Co
     @Override
     public void abandoned() {
         next.abandoned();
+    }
+
+    @Override
+    public void saveLockDelays(Map<Bytes, Duration> delays) {
+        next.saveLockDelays(delays);
+    }
+
+    @Override
+    public void loadLockDelays(Map<Bytes, Duration> delays) {
+        next.loadLockDelays(delays);
     }
 }

@@ -12,13 +12,14 @@ import dev.praetor.state.kv.LostLocks;
 import dev.praetor.state.precondition.Precondition;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the lock delay of keys whose session was invalidated (semantics.md 2.9). Each server tracks delays with its
- * own clock; they are not part of snapshots. Written by the apply thread and read by any thread.
+ * own clock, and Raft snapshots carry the remaining time. Written by the apply thread and read by any thread.
  */
 public final class LockDelayTracker implements LockDelays, CommitListener {
 
@@ -48,11 +49,17 @@ public final class LockDelayTracker implements LockDelays, CommitListener {
     /** A follower that catches up from the leader's snapshot may be the next leader, so it keeps its delays. */
     @Override
     public void replaced(StateSnapshot snapshot) {
-        StateSnapshot previous = tracked;
         tracked = snapshot;
-        if (previous != null) {
-            LostLocks.between(previous, snapshot).forEach(this::start);
-        }
+    }
+
+    @Override
+    public void saveLockDelays(Map<Bytes, Duration> delays) {
+        deadlines.keySet().forEach(key -> delays.put(key, remaining(key)));
+    }
+
+    @Override
+    public void loadLockDelays(Map<Bytes, Duration> delays) {
+        delays.forEach(this::start);
     }
 
     @Override
