@@ -19,13 +19,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 50
     container:
-      # The package tests need Debian's apt sources, and many tests need root to create namespaces.
+      # The stages install Debian packages, and many tests need root to create namespaces.
       image: debian:13
       options: --privileged --init
     strategy:
       fail-fast: false
       matrix:
-        # A test stage builds the project first. The gate omits `browser` to save time, but here it runs in parallel.
+        # A test stage builds the project first. The gate omits `spring` and `browser` to save time, but here they run in parallel.
         stages: [lint, verify, modules spring seeds, transcripts, browser, faults, end-to-end]
     steps:
       - name: Install git, without which the checkout has no history

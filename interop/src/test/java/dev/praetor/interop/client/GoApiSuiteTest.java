@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * profile is active. {@code -Dpraetor.go.tests=REGEX} selects tests by name.
  */
 @Tag("slow")
+@Tag("soak")
 class GoApiSuiteTest {
 
     private static final long TIMEOUT_MINUTES = 25;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the fault suite detects deliberately broken servers that acknowledge writes too early. */
 @Tag("slow")
+@Tag("soak")
 final class BrokenBuildTest {
 
     /** Fixed, because the checker is under test here, not the servers. */

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongRun
 @Tag("slow")
+@Tag("soak")
 final class SyncFaultTest {
 
     /** A loaded machine can take any time for an election, and that must not fail a request. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs six servers in three zones and a read replica, and loses the leader's zone and then the next leader. */
 @Tag("slow")
+@Tag("soak")
 final class ZoneLossFaultTest {
     private static final int REPLICA = 7;
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code packages} profile, and is skipped without root.
  */
 @Tag("slow")
+@Tag("soak")
 final class ImageTest {
 
     @Test

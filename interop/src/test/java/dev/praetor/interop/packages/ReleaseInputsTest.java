@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release contains only patched inputs, lists them, and contains nothing of the build machine. */
 @Tag("slow")
+@Tag("soak")
 final class ReleaseInputsTest {
 
     @TempDir

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An upgrade replaces the files of a running agent, which may be restarted much later. */
 @Tag("slow")
+@Tag("soak")
 final class ReplacedFilesTest {
 
     @Test

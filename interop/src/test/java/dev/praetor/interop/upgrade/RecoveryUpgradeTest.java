@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Recovers a cluster whose lost majority runs a release without recovery, and lets that majority return. */
 @Tag("slow")
+@Tag("soak")
 final class RecoveryUpgradeTest {
     @TempDir
     private Path directory;
