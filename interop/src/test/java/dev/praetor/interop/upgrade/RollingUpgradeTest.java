@@ -80,6 +80,8 @@ final class RollingUpgradeTest {
         Server first = followers.get(0);
         Server second = followers.get(1);
         Object previousFeatures = previousFeatures(last.agent());
+        // Replica checks came in the same release as receipts.
+        boolean comparable = supports(previousFeatures, Feature.RECEIPTS);
 
         step("a new follower installs a snapshot from an old leader");
         transferLeadership(last);
@@ -87,7 +89,7 @@ final class RollingUpgradeTest {
         assertFeatures(previousFeatures, first.agent(), client);
 
         step("comparing one new server with two old ones");
-        compareReplicas(first, List.of());
+        compareReplicas(first, comparable ? List.of(second, last) : List.of());
 
         if (!previous.isFirst()) {
             step("an old follower installs a snapshot from a new leader");
@@ -100,7 +102,7 @@ final class RollingUpgradeTest {
         restart(second, current);
         assertFeatures(previousFeatures, first.agent(), second.agent(), client);
         compareReplicas(first, followers);
-        if (!(previousFeatures instanceof List<?> names && names.contains(Feature.TTL.name()))) {
+        if (!supports(previousFeatures, Feature.TTL)) {
             for (Server leader : List.of(first, last)) {
                 transferLeadership(leader);
                 assertTtlIsUnavailable(last, first.agent(), second.agent(), client);
@@ -139,7 +141,11 @@ final class RollingUpgradeTest {
         compareReplicas(first, servers);
     }
 
-    /** Servers of the previous release cannot be compared, which must not count as a difference. */
+    private static boolean supports(@Nullable Object features, Feature feature) {
+        return features instanceof List<?> names && names.contains(feature.name());
+    }
+
+    /** Servers of different releases cannot be compared, which must not count as a difference. */
     private void compareReplicas(Server upgraded, List<Server> agreeing) {
         ReplicaComparison.requireAgreement(
                 () -> {
