@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * docs/develop/server-load-balancer.md.
  */
 @Tag("slow")
+@Tag("soak")
 final class AgentlessClientsTest {
 
     private static final Path APPLICATION = Executable.root().resolve("interop/spring/target/application.jar");

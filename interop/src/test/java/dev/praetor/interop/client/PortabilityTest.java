@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * loopback addresses other than 127.0.0.1.
  */
 @Tag("slow")
+@Tag("soak")
 final class PortabilityTest {
 
     @Test

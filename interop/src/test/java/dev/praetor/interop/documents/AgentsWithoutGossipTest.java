@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs agents behind NAT and a load balancer through faults. The steps are in {@code without-gossip/without-gossip.md}. */
 @Tag("slow")
+@Tag("soak")
 final class AgentsWithoutGossipTest {
 
     @Test

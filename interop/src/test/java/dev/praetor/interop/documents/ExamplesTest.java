@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the same format as the manual, but numbers in their output must match exactly.
  */
 @Tag("slow")
+@Tag("soak")
 final class ExamplesTest {
 
     private static final Path EXAMPLES =

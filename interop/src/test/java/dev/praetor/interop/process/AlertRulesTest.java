@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * which a wrong rule or metric never does, and the healthy cluster is judged by its typical latencies.
  */
 @Tag("slow")
+@Tag("soak")
 final class AlertRulesTest {
 
     private static final String TOKEN = "aaaaaaaa-0000-4000-8000-000000000001";

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the {@code troubleshoot} commands against an Envoy sidecar with explicit and transparent upstreams. */
 @Tag("slow")
+@Tag("soak")
 final class TroubleshootTest {
 
     @TempDir

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * machine, {@code -Dpraetor.peering.convergence=10} also checks that they take at most that many seconds.
  */
 @Tag("slow")
+@Tag("soak")
 final class PeeringFaultTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);
