@@ -1,0 +1,71 @@
+/**
+ * Selects the server of a datacenter that gets an agent's calls, and moves the calls when that server goes bad. A client agent
+ * has one {@code ServerHealth} for its own datacenter, and a server has one for each remote datacenter. They differ only in
+ * their timing ({@code Network}) and in their source of addresses ({@code ServerChoice}).
+ *
+ * <h2>The problem</h2>
+ *
+ * A crashed server closes its connections, so its calls fail at once. A frozen, partitioned or leaderless
+ * server keeps them open. Its calls would wait for the 40 seconds of the keepalive, which outlasts most sessions. But a
+ * slow call does not prove that its server is bad: the call may be expensive, or the whole cluster may be busy or in an
+ * election. If every agent then switched, the new connections and repeated calls would cause the outage.
+ *
+ * <h2>The rule</h2>
+ *
+ * An agent leaves a server only for one that is <em>demonstrably better at the same time</em>. A server is {@code
+ * SILENT}, {@code RESPONDS} (it serves stale reads), or {@code USABLE} (it is in contact with the leader, and can forward
+ * to it). Ordinary responses count as evidence, so a busy agent rarely probes, and never leaves a slow server that still
+ * makes progress.
+ *
+ * <p>A failed call never selects a server. If it got no response or found no leader, it starts a probe, and its router retries
+ * it. Any other error is a response. A server that joins or returns gets calls only after a probe, or if gossip has removed the
+ * current one.
+ *
+ * <p>{@code ServerHealth} applies the rule for all users: RPCs, token lookups, DNS, streams, replication and
+ * heartbeats. It keeps a {@code ServerWatch} for each server that has waiting calls, not only for the current one, because
+ * blocking queries and streams outlive a change of server.
+ *
+ * <pre>
+ * TRUSTED     a call is slow or fails, or a probe is due   -> PROBING     probe this server
+ * PROBING     it is not usable in time                     -> SEARCHING   probe the others, one after another
+ * SEARCHING   another one is better                        -> LEAVING     give this server a last chance, unless it is silent
+ * SEARCHING   none is better                               -> DISTRUSTED  pause
+ * LEAVING     the last chance has passed                   -> DISTRUSTED  switch, and move the waiting calls
+ * DISTRUSTED  the pause has ended, and calls still wait    -> PROBING
+ * any state   this server proves usable                    -> TRUSTED
+ * </pre>
+ *
+ * A call that must not be repeated stays with its server, which may only be pausing. It fails once it has waited for
+ * seven seconds of silence and another server is better.
+ *
+ * <p>Behind a load balancer, a search opens a new connection, which <em>supersedes</em> the old one. No probe reaches a
+ * superseded connection, so it keeps its last condition. Streams have a connection of their own, which may lead to yet
+ * another server, so {@code ServerStreams} gives it a short keepalive.
+ *
+ * <h2>Outages</h2>
+ *
+ * Some callers have a fallback: a token lookup has the down policy, and a prepared query has its next target. One server's failure
+ * must not trigger the fallback, but a real outage must do so promptly. A datacenter is <em>down</em> when every probe of a search
+ * has failed, or when a call has waited for seven seconds and a search gets no response. A slow handshake is therefore no outage.
+ *
+ * <h2>Why it causes no stampede</h2>
+ *
+ * {@code Pacing} holds the times. A search starts after at least 600 ms of silence, or twice that across a WAN. If the
+ * server responds but has no leader, the search waits for as long as an election usually takes. All waits grow with the
+ * round-trip time and after each switch, and their jitter grows with the size of the datacenter. Afterward, {@code
+ * ServerRebalancer} spreads the agents out again.
+ *
+ * <p>A search that moves nobody still costs handshakes. Among thousands of agents, those would keep the servers slow, and
+ * start more searches. So beyond 1,000 agents, a search also waits for up to six seconds more, unless DNS must know whether
+ * any server responds.
+ *
+ * <h2>What does not work</h2>
+ *
+ * Short timeouts turn overload into retries, and cannot apply to blocking queries. Gossip takes several seconds, and knows
+ * neither whether RPCs get through nor whether a server has a leader. Trying the next server after an error may reach one that
+ * is cut off, and its stale reads take DNS back in time.
+ */
+@NullMarked
+package dev.praetor.rpc.select;
+
+import org.jspecify.annotations.NullMarked;
