@@ -15,6 +15,8 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.protocol.snapshot.SnapshotService;
+import dev.praetor.rpc.select.Network;
+import dev.praetor.rpc.select.ServerHealth;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.ca.vault.CredentialPolicy;
 import dev.praetor.server.cluster.ServerLinks;
@@ -118,8 +120,13 @@ final class RequestRouting implements Router, AutoCloseable {
                         settings.datacenter(),
                         tools.pools(),
                         links,
-                        tools.timers(),
-                        tools.random(),
+                        new ServerHealth.Context(
+                                Network.WAN,
+                                tools.clock(),
+                                tools.timers(),
+                                tools.watchExecutor(),
+                                tools.random(),
+                                () -> {}),
                         times,
                         token -> StateTokenResolver.isLocal(consensus.snapshot(), token));
         // A secondary datacenter resolves tokens through this chain, which in turn needs the resolver.
@@ -128,7 +135,7 @@ final class RequestRouting implements Router, AutoCloseable {
                 settings.acl(),
                 consensus,
                 this::requireFeature,
-                datacenters.calls()::names,
+                datacenters::names,
                 tools.clock(),
                 tools.timers(),
                 tools.leaderExecutor(),
@@ -143,7 +150,7 @@ final class RequestRouting implements Router, AutoCloseable {
                 links == null || forwarded == null
                         ? null
                         : new ServerClient(links.calls(), forwarded, times, tools.clock()),
-                datacenters.calls(),
+                datacenters,
                 guard,
                 applied,
                 writes.phase(),

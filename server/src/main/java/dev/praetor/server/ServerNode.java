@@ -162,7 +162,7 @@ public final class ServerNode implements AutoCloseable {
                 watches,
                 new Proposals(consensus),
                 routing.tokens,
-                routing.datacenters.calls(),
+                routing.datacenters,
                 new PeerCalls(consensus, tools.links()),
                 routing.replication,
                 writes.features(),

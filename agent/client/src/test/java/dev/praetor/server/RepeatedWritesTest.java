@@ -2,7 +2,6 @@ package dev.praetor.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.client.ClientRouter;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -40,6 +39,7 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.ClientRouter;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.PingedBases;
 import dev.praetor.server.route.ServerClient;

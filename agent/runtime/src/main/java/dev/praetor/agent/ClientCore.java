@@ -1,12 +1,6 @@
 package dev.praetor.agent;
 
 import dev.praetor.agent.acl.LocalPermissions;
-import dev.praetor.agent.client.ClientRouter;
-import dev.praetor.agent.client.FailFastRouter;
-import dev.praetor.agent.client.ServerChoice;
-import dev.praetor.agent.client.ServerHealth;
-import dev.praetor.agent.client.ServerProbe;
-import dev.praetor.agent.client.ServerSelector;
 import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.cluster.HeartbeatPool;
@@ -35,15 +29,20 @@ import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
 import dev.praetor.rpc.client.SnapshotDialer;
+import dev.praetor.rpc.select.Network;
+import dev.praetor.rpc.select.ServerChoice;
+import dev.praetor.rpc.select.ServerHealth;
+import dev.praetor.rpc.select.ServerRebalancer;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.remote.AclCalls;
 import dev.praetor.server.auth.remote.RemoteTokenResolver;
-import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.ClientRouter;
+import dev.praetor.server.route.GossipServers;
 import dev.praetor.server.route.LeaderHold;
-import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.route.PingedBases;
 import dev.praetor.server.route.ServerClient;
+import dev.praetor.server.route.ServerProbe;
 import dev.praetor.server.route.TicketRouter;
 import dev.praetor.server.snapshot.SnapshotClient;
 import java.util.List;
@@ -84,8 +83,8 @@ record ClientCore(
         Timers timers = time.timers();
         Sample failures = agent.metrics.counter("client.rpc.failed");
         ServerChoice servers = heartbeats == null
-                ? new ServerSelector(
-                        gossip.servers(),
+                ? new GossipServers(
+                        gossip.servers()::alive,
                         () -> gossip.pools().lan().members().size(),
                         server -> !security.usesTls(server),
                         random,
@@ -98,33 +97,33 @@ record ClientCore(
                 config.queryTimes());
         LeaderHold hold = LeaderHold.ofClient(times.hold(), timers, agent.blocking, random);
         String datacenter = config.node().datacenter();
-        ServerProbe probe = new ServerProbe(connectionPool, datacenter);
+        ServerProbe probe = new ServerProbe(connectionPool);
         Sample switches = agent.metrics.counter("client.server_switches");
         ServerHealth health = new ServerHealth(
                 servers,
                 probe,
-                new ServerHealth.Context(time.clock(), timers, agent.blocking, random, switches::increment));
-        ServerRebalancer rebalancer =
-                new ServerRebalancer(() -> List.of(health), new PeerClient(connectionPool), timers, random);
+                new ServerHealth.Context(
+                        Network.LAN, time.clock(), timers, agent.blocking, random, switches::increment));
+        ServerRebalancer rebalancer = new ServerRebalancer(() -> List.of(health), probe::ping, timers, random);
         rebalancer.start();
         ServerClient direct = new ServerClient(connectionPool, health, times, time.clock());
         // An RPC passes ClientReads, ThrottledRouter, ConsulPeering, TicketRouter and ClientRouter. A read that a
         // stream serves sends no RPC, so it must not count against the rate limit; a peering call that goes over gRPC
         // must.
-        Router held = new ClientRouter(direct, hold);
+        ClientRouter held = new ClientRouter(direct, hold);
         PingedBases bases = new PingedBases(held, gossip.servers()::areConsul, time.clock());
         ConsulPeering peering = new ConsulPeering(
                 new TicketRouter(held, datacenter, bases, hold),
                 gossip.servers()::areConsul,
                 dialer,
-                servers,
+                health,
                 times,
                 timers);
         Router router = new ThrottledRouter(
                 peering, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, time.clock());
         RemoteTokenResolver tokens = new RemoteTokenResolver(
                 config.remoteAcls(),
-                new AclCalls(new FailFastRouter(direct), datacenter, datacenter, agent.blocking),
+                new AclCalls(held.untilOutage(health, time.clock()), datacenter, datacenter, agent.blocking),
                 () -> AclLookup.EMPTY,
                 agent.access.observer(),
                 time.clock());
@@ -150,7 +149,7 @@ record ClientCore(
                 reads.router(),
                 peering,
                 reads,
-                new SnapshotClient(servers, new SnapshotDialer(dialer)::open, agent.blocking),
+                new SnapshotClient(health, new SnapshotDialer(dialer)::open, agent.blocking),
                 gate);
     }
 

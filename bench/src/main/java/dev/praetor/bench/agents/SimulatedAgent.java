@@ -1,8 +1,5 @@
 package dev.praetor.bench.agents;
 
-import dev.praetor.agent.client.ClientRouter;
-import dev.praetor.agent.client.ServerHealth;
-import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.agent.client.heartbeat.HeartbeatSender;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.time.Clock;
@@ -16,12 +13,15 @@ import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
+import dev.praetor.rpc.select.Network;
+import dev.praetor.rpc.select.ServerHealth;
+import dev.praetor.rpc.select.ServerRebalancer;
 import dev.praetor.server.members.HeartbeatMembers;
-import dev.praetor.server.members.ServerRebalancer;
 import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.ClientRouter;
 import dev.praetor.server.route.LeaderHold;
-import dev.praetor.server.route.PeerClient;
 import dev.praetor.server.route.ServerClient;
+import dev.praetor.server.route.ServerProbe;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -82,13 +82,13 @@ public final class SimulatedAgent {
                 new Responses());
         health = new ServerHealth(
                 sender,
-                new ServerProbe(connections, DATACENTER),
-                new ServerHealth.Context(Clock.SYSTEM, otherRetries, loops.of(0), random, () -> {}));
+                new ServerProbe(connections),
+                new ServerHealth.Context(Network.LAN, Clock.SYSTEM, otherRetries, loops.of(0), random, () -> {}));
         hold = LeaderHold.ofClient(TIMES.hold(), otherRetries, loops.of(0), random);
         Router router = new ClientRouter(new ServerClient(connections, health, TIMES, Clock.SYSTEM), hold);
         requests = new IdleRequests(node, credentials.token(), router, sender::members, timers);
         rebalancer = new ServerRebalancer(
-                () -> List.of(health), new PeerClient(connections), this::scheduleRebalance, random);
+                () -> List.of(health), new ServerProbe(connections)::ping, this::scheduleRebalance, random);
     }
 
     /** Servers use addresses from 127.64.0.0. */

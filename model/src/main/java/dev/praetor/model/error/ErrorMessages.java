@@ -51,11 +51,6 @@ public final class ErrorMessages {
         return withoutPrefixes(message).equals("No cluster leader");
     }
 
-    /** Returns whether the server that sent a message has only passed on the failure of its own RPC. */
-    public static boolean isForwarded(String message) {
-        return message.startsWith(FORWARDED);
-    }
-
     static String withoutPrefixes(String message) {
         Matcher prefix = PREFIX.matcher(message);
         int start = 0;

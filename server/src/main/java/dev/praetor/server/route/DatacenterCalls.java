@@ -17,14 +17,14 @@ public interface DatacenterCalls {
     List<String> names();
 
     /**
-     * Sends an RPC to a server in another datacenter, without retrying.
+     * Sends an RPC to a server in another datacenter. A write that may have arrived is not repeated.
      *
      * @return fails with {@link RpcException}, including when the datacenter is unknown
      */
-    <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request);
+    <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request, Caller caller);
 
-    /** Like the other {@code call}, but a write carries the address of the caller's client. */
-    default <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request, Caller caller) {
-        return call(datacenter, method, request);
+    /** Sends an RPC on this server's own behalf. */
+    default <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request) {
+        return call(datacenter, method, request, Caller.SELF);
     }
 }

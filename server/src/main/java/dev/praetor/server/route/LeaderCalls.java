@@ -8,6 +8,9 @@ import dev.praetor.consensus.Leadership;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.select.Destination;
+import dev.praetor.rpc.select.SentCall;
+import dev.praetor.rpc.select.WaitingCalls;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,7 +23,7 @@ import java.util.concurrent.Executor;
  *
  * <p>Thread-safe. The lock is not held while calling other code.
  */
-public final class LeaderCalls implements ServerClient.Destination {
+public final class LeaderCalls implements Destination {
 
     /** How long a former leader may be silent before the calls that wait for it fail. */
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(3);
@@ -102,7 +105,7 @@ public final class LeaderCalls implements ServerClient.Destination {
             if (outcome instanceof Outcome.Success<Nothing>) {
                 timers.schedule(PING_TIMEOUT, () -> failOnceSilent(server, calls));
             } else {
-                calls.failUnrepeatable(ServerClient.outcomeUnknown("the former leader", server));
+                calls.failUnrepeatable(WaitingCalls.outcomeUnknown("the former leader", server));
             }
         });
     }

@@ -111,6 +111,10 @@ public final class LeaderHold {
         waiting.forEach(HeldCall::expire);
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     boolean isClosed() {
         return closed;
     }

@@ -24,10 +24,7 @@ public final class PeerCalls {
     private final @Nullable ServerLinks links;
     private final @Nullable PeerClient client;
 
-    /**
-     * Modules share {@code ServerContext.peers()}, because each instance has a response cache. A standalone server has no
-     * {@code links}.
-     */
+    /** A standalone server has no {@code links}. */
     public PeerCalls(Consensus consensus, @Nullable ServerLinks links) {
         this.consensus = consensus;
         this.links = links;

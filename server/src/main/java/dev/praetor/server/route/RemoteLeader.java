@@ -4,6 +4,7 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.select.Destination;
 import dev.praetor.server.cluster.ServerLinks;
 
 /**
@@ -11,8 +12,7 @@ import dev.praetor.server.cluster.ServerLinks;
  *
  * @param self this server's node ID
  */
-public record RemoteLeader(Consensus consensus, String self, ServerLinks.Directory servers)
-        implements ServerClient.Destination {
+public record RemoteLeader(Consensus consensus, String self, ServerLinks.Directory servers) implements Destination {
 
     @Override
     public ServerAddress server() {

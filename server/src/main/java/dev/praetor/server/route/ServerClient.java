@@ -23,55 +23,18 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.select.Destination;
+import dev.praetor.rpc.select.SentCall;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards RPCs from a server to the leader, or from a client agent to any server (wire-rpc.md 4.1). Thread-safe. */
+/** Forwards RPCs to the leader, to a client agent's server or to another datacenter (wire-rpc.md 4.1). Thread-safe. */
 public final class ServerClient {
-
-    /** Selects the server to send RPCs to. Thread-safe. */
-    @FunctionalInterface
-    public interface Destination {
-
-        /**
-         * Returns the server to use.
-         *
-         * @throws TryAgainException if none is available yet
-         * @throws RpcException if there is none
-         */
-        ServerAddress server();
-
-        /**
-         * Changes when the open connections to {@link #server} should get no new calls. The address alone does not show
-         * that, because a load balancer leads each connection to another server.
-         */
-        default long generation() {
-            return 0;
-        }
-
-        /** Returns whether two connections to the address may lead to different servers. */
-        default boolean isLoadBalancer(ServerAddress server) {
-            return false;
-        }
-
-        /** Called when an RPC to a server fails. */
-        default void failed(ServerAddress server, String method, String reason) {}
-
-        /**
-         * Called in addition to {@link #failed} if the server did not respond or had no leader. Any other error, such
-         * as a denial, is the response of a working cluster.
-         */
-        default void unavailable() {}
-
-        /** Returns the final reply of a call, which the destination may move or fail if its server goes bad. */
-        default <T> Reply<T> track(ServerAddress server, SentCall<T> call) {
-            return call.reply();
-        }
-    }
 
     private static final String CALL_ERROR_PREFIX = ErrorMessages.FORWARDED;
     private static final String ABANDONED = "timed out, because the server stopped responding";
@@ -90,19 +53,27 @@ public final class ServerClient {
     private final Destination destination;
     private final CallTimes times;
     private final Clock clock;
+    private final Predicate<String> isWithheld;
     private final DecodedResponseCache replies = new DecodedResponseCache();
 
     public ServerClient(CallClient client, Destination destination, CallTimes times, Clock clock) {
+        this(client, destination, times, clock, _ -> false);
+    }
+
+    /** @param isWithheld selects the tokens to remove from requests */
+    public ServerClient(
+            CallClient client, Destination destination, CallTimes times, Clock clock, Predicate<String> isWithheld) {
+        this.isWithheld = isWithheld;
         this.client = new NamedPortsFallback(client);
         this.destination = destination;
         this.times = times;
         this.clock = clock;
     }
 
-    /** Returns the error for a call that must not be repeated, and whose server is gone. */
-    public static RpcException outcomeUnknown(String role, ServerAddress server) {
-        return new RpcException(CALL_ERROR_PREFIX + role + " at " + server.hostAndPort()
-                + " stopped responding; the request may or may not have been applied");
+    /** Converts the error of a call that its destination has given up on. */
+    static <T> Reply<T> abandoned(Throwable cause) {
+        return Reply.failed(
+                cause instanceof CallFailedException failed ? new RpcException(failed.prefixedMessage()) : cause);
     }
 
     /**
@@ -139,7 +110,10 @@ public final class ServerClient {
         byte[] body;
         try {
             server = destination.server();
-            body = CallBodies.encode(request, method.requestCodec());
+            Function<? super Q, String> token = method.routing().token();
+            body = token != null && isWithheld.test(token.apply(request))
+                    ? CallBodies.encodeWithoutToken(request, method.requestCodec())
+                    : CallBodies.encode(request, method.requestCodec());
         } catch (TryAgainException | RpcException | MemoryLimitException unsent) {
             return Reply.failed(unsent);
         }
@@ -151,12 +125,14 @@ public final class ServerClient {
         boolean viaLeader = routing.kind() == Routing.Kind.LEADER
                 && !routing.acceptsStale(request)
                 && (datacenter.isEmpty() || datacenter.equals(server.datacenter()));
-        if (options == null || options.minQueryIndex() == 0 || onMove == null) {
-            return destination.track(
-                    server,
-                    new SentCall<>(reply, false, viaLeader, onMove == null ? null : () -> onMove.apply(request)));
+        if (onMove == null) {
+            return destination
+                    .track(server, new SentCall<>(reply, false, viaLeader, null))
+                    .otherwise(ServerClient::abandoned);
         }
-
+        if (options == null || options.minQueryIndex() == 0) {
+            return destination.track(server, new SentCall<>(reply, false, viaLeader, () -> onMove.apply(request)));
+        }
         long sentAt = clock.nanoTime();
         Supplier<Duration> waited = () -> Duration.ofNanos(clock.nanoTime() - sentAt);
         Duration wait = times.waitOf(options);
@@ -189,28 +165,13 @@ public final class ServerClient {
                     ticketed && outcome instanceof Outcome.Failure<byte[]>(CallFailedException failed) && failed.sent()
                             ? new Outcome.Failure<>(unknown(failed.getMessage()))
                             : toOutcome(method, outcome);
-            if (result instanceof Outcome.Failure<RpcResponse<R>>(Throwable cause) && !isBlameless(outcome, ticketed)) {
-                destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
-            }
             if (outcome instanceof Outcome.Failure<byte[]>(Throwable cause)
                     && !(cause instanceof RemoteException rejected && rejected.code() != ErrorCode.NO_LEADER)) {
-                destination.unavailable();
+                destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }
             response.complete(result);
         });
         return response;
-    }
-
-    /**
-     * Returns whether an error is no reason to try the next server, which may be the one that has just failed. Every server
-     * rejects a feature that the cluster lacks, and a follower is not at fault if its leader loses a write.
-     */
-    private static boolean isBlameless(Outcome<byte[]> outcome, boolean ticketed) {
-        return outcome instanceof Outcome.Failure<byte[]>(RemoteException error)
-                && (error.code() == ErrorCode.FEATURE_UNAVAILABLE
-                        || (ticketed
-                                && error.code() == ErrorCode.OUTCOME_UNKNOWN
-                                && ErrorMessages.isForwarded(String.valueOf(error.getMessage()))));
     }
 
     private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome) {

@@ -1,5 +1,6 @@
 package dev.praetor.server.snapshot;
 
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.protocol.RpcException;
@@ -7,8 +8,8 @@ import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.select.Destination;
 import dev.praetor.server.cluster.ServerLinks;
-import dev.praetor.server.route.ServerClient;
 import java.io.InputStream;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 /** Forwards snapshot requests to another server without retrying (wire-rpc.md section 8). Thread-safe. */
 public final class SnapshotClient implements SnapshotService {
 
-    private final ServerClient.Destination destination;
+    private final Destination destination;
     private final RemoteSnapshots remote;
 
     /**
@@ -24,7 +25,7 @@ public final class SnapshotClient implements SnapshotService {
      * @param dialer opens connections to servers
      * @param threads runs each task on its own thread, since tasks may block for a long time
      */
-    public SnapshotClient(ServerClient.Destination destination, ServerLinks.SnapshotDialer dialer, Executor threads) {
+    public SnapshotClient(Destination destination, ServerLinks.SnapshotDialer dialer, Executor threads) {
         this.destination = destination;
         this.remote = new RemoteSnapshots(dialer, threads);
     }
@@ -41,7 +42,12 @@ public final class SnapshotClient implements SnapshotService {
 
     private <T> Reply<T> onServer(Function<ServerAddress, Reply<T>> action) {
         try {
-            return action.apply(destination.server());
+            ServerAddress server = destination.server();
+            return action.apply(server).peek(outcome -> {
+                if (outcome instanceof Outcome.Failure<T>(TryAgainException cause)) {
+                    destination.failed(server, "snapshot", String.valueOf(cause.getMessage()));
+                }
+            });
         } catch (RpcException | TryAgainException e) {
             return Reply.failed(e);
         }

@@ -1,111 +1,181 @@
 package dev.praetor.server.wan;
 
-import dev.praetor.base.time.Timers;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Clock;
+import dev.praetor.gossip.MemberEvent;
+import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.Pool;
+import dev.praetor.gossip.PoolListener;
+import dev.praetor.gossip.UserEvent;
 import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.select.Destination;
+import dev.praetor.rpc.select.SentCall;
+import dev.praetor.rpc.select.ServerHealth;
+import dev.praetor.rpc.select.ServerRebalancer;
 import dev.praetor.server.cluster.ServerLinks;
-import dev.praetor.server.members.ServerRebalancer;
+import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.ClientRouter;
 import dev.praetor.server.route.DatacenterCalls;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.ServerClient;
+import dev.praetor.server.route.ServerProbe;
+import dev.praetor.server.snapshot.SnapshotClient;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
+import java.util.function.Supplier;
 
-/** A server's routes to other datacenters, through the servers in the WAN pool. Thread-safe. Closed by its creator. */
-public final class DatacenterRoutes implements AutoCloseable {
+/**
+ * A server's routes to other datacenters, through the servers in the WAN pool. A datacenter is known until its last server
+ * leaves. Thread-safe. Closed by its creator.
+ */
+public final class DatacenterRoutes implements DatacenterCalls, PoolListener, AutoCloseable {
+    private final String local;
+    private final Map<String, RemoteDatacenter> others = new ConcurrentHashMap<>();
+    private final Supplier<RemoteDatacenter> factory;
+    private final ServerLinks.SnapshotDialer dialer;
+    private volatile Runnable stop = () -> {};
 
-    private final Datacenters datacenters;
-    private final ServerLinks.SnapshotDialer snapshotDialer;
-    private final DatacenterCalls calls;
-    private final Runnable stop;
-
-    private DatacenterRoutes(
-            Datacenters datacenters, ServerLinks.SnapshotDialer snapshotDialer, DatacenterCalls calls, Runnable stop) {
-        this.datacenters = datacenters;
-        this.snapshotDialer = snapshotDialer;
-        this.calls = calls;
-        this.stop = stop;
+    private DatacenterRoutes(String local, Supplier<RemoteDatacenter> factory, ServerLinks.SnapshotDialer dialer) {
+        this.local = local;
+        this.factory = factory;
+        this.dialer = dialer;
     }
 
     /** Returns the empty routes of a server without a network. */
-    public static DatacenterRoutes none(String datacenter) {
-        return new DatacenterRoutes(
-                new Datacenters(datacenter),
-                server -> {
-                    throw new IllegalStateException("no network connection to " + server.hostAndPort());
-                },
-                new NoRemoteDatacenters(),
-                () -> {});
+    public static DatacenterRoutes none(String local) {
+        return new DatacenterRoutes(local, DatacenterRoutes::noNetwork, _ -> noNetwork());
+    }
+
+    @SuppressWarnings("TypeParameterUnusedInFormals") // never returns
+    private static <T> T noNetwork() {
+        throw new IllegalStateException("this server has no network connection");
     }
 
     /**
      * Starts tracking the members of the WAN pool.
      *
-     * @param datacenter the local datacenter
-     * @param times the RPC timeouts
+     * @param local the local datacenter
      * @param isLocal whether a token is local to this datacenter and so must not be forwarded
      */
     public static DatacenterRoutes start(
-            String datacenter,
+            String local,
             Pools pools,
             ServerLinks links,
-            Timers timers,
-            RandomGenerator random,
+            ServerHealth.Context context,
             CallTimes times,
             Predicate<String> isLocal) {
-        Datacenters datacenters = new Datacenters(datacenter);
-        PeerClient client = new PeerClient(links.calls());
+        ServerProbe probe = new ServerProbe(links.calls());
+        Clock clock = context.clock();
+        LeaderHold hold = LeaderHold.ofClient(times.hold(), context.timers(), context.executor(), context.random());
+        Function<ServerHealth, Router> routing =
+                health -> new ClientRouter(new ServerClient(links.calls(), health, times, clock, isLocal), hold)
+                        .untilOutage(health, clock);
+        DatacenterRoutes routes =
+                new DatacenterRoutes(local, () -> new RemoteDatacenter(probe, context, routing), links.snapshots());
         ServerRebalancer rebalancer = new ServerRebalancer(
-                () -> datacenters.names().stream()
-                        .map(name -> new DatacenterServers(datacenters, name, random))
-                        .toList(),
-                client,
-                timers,
-                random);
+                () -> List.copyOf(routes.others.values()), probe::ping, context.timers(), context.random());
+        routes.stop = () -> {
+            rebalancer.close();
+            hold.close();
+        };
         Pool wan = pools.wan();
         if (wan != null) {
-            pools.wanEvents().add(datacenters);
-            datacenters.addMembers(wan.members());
+            pools.wanEvents().add(routes);
+            wan.members().stream()
+                    .filter(member -> member.status() != MemberStatus.LEFT)
+                    .forEach(member -> routes.member(new MemberEvent(MemberEvent.Kind.UPDATED, member)));
             rebalancer.start();
         }
-        return new DatacenterRoutes(
-                datacenters,
-                links.snapshots(),
-                new DatacenterClient(datacenters, client, times, isLocal),
-                rebalancer::close);
+        return routes;
     }
 
-    /** Returns the RPC client for other datacenters. */
-    public DatacenterCalls calls() {
-        return calls;
+    @Override
+    public void member(MemberEvent event) {
+        ServerMember server = ServerMember.of(event.member());
+        if (server != null && !server.datacenter().equals(local)) {
+            others.compute(server.datacenter(), (_, known) -> {
+                RemoteDatacenter remote = known == null ? factory.get() : known;
+                return remote.update(event.kind(), server) ? remote : null;
+            });
+        }
     }
 
-    /** Returns a destination that selects a server in the datacenter for each RPC. */
-    public ServerClient.Destination servers(String datacenter) {
-        return new ServerClient.Destination() {
+    @Override
+    public void event(UserEvent event) {}
+
+    @Override
+    public List<String> names() {
+        return others.keySet().stream().sorted().toList();
+    }
+
+    @Override
+    public <Q, R> Reply<RpcResponse<R>> call(String datacenter, Method<Q, R> method, Q request, Caller caller) {
+        try {
+            return reachable(datacenter).router.call(method, request, caller);
+        } catch (RpcException unreachable) {
+            return Reply.failed(unreachable);
+        }
+    }
+
+    private RemoteDatacenter reachable(String datacenter) {
+        RemoteDatacenter remote = others.get(datacenter);
+        if (remote == null) {
+            throw new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, NO_PATH);
+        }
+        if (remote.isUnreachable()) {
+            throw new RpcException("Remote DC has no server currently reachable");
+        }
+        return remote;
+    }
+
+    /** Returns the selector of a datacenter. It remains valid if the datacenter leaves and joins again. */
+    public Destination servers(String datacenter) {
+        return new Destination() {
             @Override
             public ServerAddress server() {
-                return datacenters.server(datacenter);
+                return reachable(datacenter).health.server();
             }
 
             @Override
             public void failed(ServerAddress server, String method, String reason) {
-                datacenters.failed(server);
+                RemoteDatacenter remote = others.get(datacenter);
+                if (remote != null) {
+                    remote.health.failed(server, method, reason);
+                }
+            }
+
+            @Override
+            public <T> Reply<T> track(ServerAddress server, SentCall<T> call) {
+                RemoteDatacenter remote = others.get(datacenter);
+                return remote == null ? call.reply() : remote.health.track(server, call);
             }
         };
     }
 
-    /** Returns a service that forwards snapshot requests to the datacenter. */
+    /** Returns a service that forwards one snapshot request to the datacenter. */
     public SnapshotService snapshots(String datacenter, Executor threads) {
-        return new DatacenterSnapshots(datacenters, datacenter, snapshotDialer, threads);
+        RemoteDatacenter remote = others.get(datacenter);
+        // As in Consul, an unreachable datacenter is reported like an unknown one. The local one is never known.
+        Destination servers = servers(remote != null && remote.isUnreachable() ? local : datacenter);
+        return new DatacenterSnapshots(new SnapshotClient(servers, dialer, threads));
     }
 
     @Override
     public void close() {
         stop.run();
+        others.values().forEach(remote -> remote.health.close());
     }
 }

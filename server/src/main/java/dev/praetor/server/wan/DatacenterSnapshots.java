@@ -7,44 +7,16 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.protocol.snapshot.SnapshotService;
-import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.cluster.ServerLinks;
-import dev.praetor.server.route.DatacenterCalls;
 import dev.praetor.server.snapshot.SnapshotClient;
 import java.io.InputStream;
-import java.util.List;
-import java.util.concurrent.Executor;
 
 /**
  * Forwards snapshot requests to another datacenter over a dedicated connection, without retrying. Unlike RPC errors,
  * connection errors have no prefix ({@code dial tcp …}). Thread-safe.
  */
-final class DatacenterSnapshots implements SnapshotService {
+record DatacenterSnapshots(SnapshotClient client) implements SnapshotService {
 
     private static final String CONNECT_ERROR_PREFIX = "rpc error getting client: failed to get conn: ";
-
-    private final Datacenters datacenters;
-    private final String datacenter;
-    private final SnapshotClient client;
-
-    /**
-     * @param threads runs each task on its own thread, since tasks may block for a long time
-     */
-    DatacenterSnapshots(
-            Datacenters datacenters, String datacenter, ServerLinks.SnapshotDialer dialer, Executor threads) {
-        this.datacenters = datacenters;
-        this.datacenter = datacenter;
-        this.client = new SnapshotClient(this::server, dialer, threads);
-    }
-
-    private ServerAddress server() {
-        List<ServerAddress> servers =
-                datacenters.isUnresponsive(datacenter) ? List.of() : datacenters.servers(datacenter);
-        if (servers.isEmpty()) {
-            throw new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, DatacenterCalls.NO_PATH);
-        }
-        return servers.getFirst();
-    }
 
     @Override
     public Reply<SavedSnapshot> save(SnapshotRequest request) {

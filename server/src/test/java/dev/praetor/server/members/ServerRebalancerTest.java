@@ -9,7 +9,8 @@ import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.rpc.select.ServerRebalancer;
+import dev.praetor.server.route.ServerProbe;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ class ServerRebalancerTest {
         List<Group> groups =
                 List.of(new Group("near", List.of(ONE, OTHER), events), new Group("far", List.of(ONE), events));
         try (ServerRebalancer rebalancer =
-                new ServerRebalancer(() -> groups, new PeerClient(new Network()), timers, new Random(1))) {
+                new ServerRebalancer(() -> groups, new ServerProbe(new Network())::ping, timers, new Random(1))) {
             rebalancer.start();
             assertThat(events).isEmpty();
             timers.advance(ROUND);
@@ -91,7 +92,7 @@ class ServerRebalancerTest {
         alive.clear();
         List<Group> groups = List.of(new Group("far", List.of(ONE, OTHER), events));
         try (ServerRebalancer rebalancer =
-                new ServerRebalancer(() -> groups, new PeerClient(new Network()), timers, new Random(1))) {
+                new ServerRebalancer(() -> groups, new ServerProbe(new Network())::ping, timers, new Random(1))) {
             rebalancer.start();
             for (int second = 0; events.isEmpty() && second < ROUND.toSeconds(); second++) {
                 timers.advance(Duration.ofSeconds(1));

@@ -13,6 +13,8 @@ import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.rpc.select.SentCall;
+import dev.praetor.rpc.select.WaitingCalls;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import java.time.Duration;

@@ -19,19 +19,27 @@ import dev.praetor.model.request.Ticket;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.ClusterCaMethods;
 import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Router;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.settings.QueryTimes;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.select.Network;
+import dev.praetor.rpc.select.ServerHealth;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.members.LanServers;
+import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.phase.PhaseGate;
 import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.ClientRouter;
+import dev.praetor.server.route.GossipServers;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.ServerClient;
+import dev.praetor.server.route.ServerProbe;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -52,11 +60,10 @@ class ClientRouterTest {
     private final Pools pools = cluster.gossip.join(TestServer.settings());
     private final LanServers servers =
             new LanServers(TestServer.DATACENTER, () -> pools.lan().members());
-    private final ServerSelector selector =
-            new ServerSelector(servers, () -> 4, server -> false, new Random(1), failures::incrementAndGet);
+    private final GossipServers selector =
+            new GossipServers(servers::alive, () -> 4, server -> false, new Random(1), failures::incrementAndGet);
     private final LeaderHold hold = LeaderHold.ofClient(HOLD, cluster.timers, Runnable::run, new Random(1));
-    private final ClientRouter client =
-            new ClientRouter(new ServerClient(cluster.links().calls(), selector, TIMES, cluster.clock), hold);
+    private final ClientRouter client = routerOver(cluster.links().calls());
 
     ClientRouterTest() {
         cluster.timers.advance(TestCluster.ELECTION.plusSeconds(4));
@@ -76,6 +83,18 @@ class ClientRouterTest {
 
     private TestServer.Call<IndexedDirEntries> read() {
         return read(TestServer.DEFAULT);
+    }
+
+    private ServerHealth healthOver(CallClient calls) {
+        return new ServerHealth(
+                selector,
+                new ServerProbe(calls),
+                new ServerHealth.Context(
+                        Network.LAN, cluster.clock, cluster.timers, Runnable::run, new Random(1), () -> {}));
+    }
+
+    private ClientRouter routerOver(CallClient calls) {
+        return new ClientRouter(new ServerClient(calls, healthOver(calls), TIMES, cluster.clock), hold);
     }
 
     private void kill(ServerAddress server) {
@@ -107,19 +126,19 @@ class ClientRouterTest {
     }
 
     @Test
-    void failFastRouterTriesTwoServersThenFails() {
+    void lookupOutlastsOneServerButFailsAtOnceInAnOutage() {
         running.getFirst().put("k", "v");
-        FailFastRouter failFast =
-                new FailFastRouter(new ServerClient(cluster.links().calls(), selector, TIMES, cluster.clock));
+        ServerHealth health = healthOver(cluster.links().calls());
+        Router lookups = new ClientRouter(new ServerClient(cluster.links().calls(), health, TIMES, cluster.clock), hold)
+                .untilOutage(health, cluster.clock);
         KeyRequest request = new KeyRequest(
                 "", Bytes.of("k"), new QueryOptionsBuilder().allowStale(true).build());
         kill(selector.server());
-        assertThat(new TestServer.Call<>(failFast.call(KvMethods.GET, request, Caller.SELF))
-                        .value()
-                        .entries())
-                .hasSize(1);
+        var retried = new TestServer.Call<>(lookups.call(KvMethods.GET, request, Caller.SELF));
+        cluster.timers.advance(Duration.ofMillis(100));
+        assertThat(retried.value().entries()).hasSize(1);
         running.forEach(TestServer::close);
-        assertThat(new TestServer.Call<>(failFast.call(KvMethods.GET, request, Caller.SELF)).failed())
+        assertThat(new TestServer.Call<>(lookups.call(KvMethods.GET, request, Caller.SELF)).failed())
                 .isTrue();
     }
 
@@ -154,13 +173,13 @@ class ClientRouterTest {
     }
 
     @Test
-    void returnsRejectionImmediatelyAndSwitchesServer() {
+    void returnsRejectionImmediatelyAndKeepsServer() {
         ServerAddress requested = selector.server();
         KeyRequest unknownDatacenter = new KeyRequest("mars", Bytes.of("k"), TestServer.DEFAULT);
         TestServer.Call<IndexedDirEntries> read =
                 new TestServer.Call<>(client.call(KvMethods.GET, unknownDatacenter, Caller.SELF));
         assertThat(read.error()).isEqualTo("rpc error making call: No path to datacenter");
-        assertThat(selector.server()).isNotEqualTo(requested);
+        assertThat(selector.server()).isEqualTo(requested);
         assertThat(failures).as("a rejection is not a failure of the servers").hasValue(0);
     }
 
@@ -174,11 +193,11 @@ class ClientRouterTest {
             @Override
             public void close() {}
         };
-        return new ClientRouter(new ServerClient(calls, selector, TIMES, cluster.clock), hold);
+        return routerOver(calls);
     }
 
     @Test
-    void staysWithAFollowerWhoseLeaderLostAWrite() {
+    void staysWithAServerThatLostAWrite() {
         ServerAddress requested = selector.server();
         String lost = "leadership lost while committing log";
         KVSRequest set = new KVSRequest(
@@ -192,7 +211,7 @@ class ClientRouterTest {
 
         var own = new TestServer.Call<>(rejectingWith(lost).call(KvMethods.APPLY, set, issuer));
         assertThat(own.error()).endsWith(lost);
-        assertThat(selector.server()).isNotEqualTo(requested);
+        assertThat(selector.server()).isEqualTo(requested);
     }
 
     @Test
@@ -222,7 +241,7 @@ class ClientRouterTest {
             @Override
             public void close() {}
         };
-        ClientRouter router = new ClientRouter(new ServerClient(calls, selector, TIMES, cluster.clock), hold);
+        ClientRouter router = routerOver(calls);
         KVSRequest set = new KVSRequest(
                 "", "set", new DirEntryBuilder().key(Bytes.of("k")).build(), TestServer.NO_TOKEN);
 
@@ -252,10 +271,25 @@ class ClientRouterTest {
     void clientsSpreadOverTheServers() {
         Set<ServerAddress> first = new HashSet<>();
         for (int seed = 0; seed < 32; seed++) {
-            first.add(new ServerSelector(servers, () -> 4, server -> false, new Random(seed), failures::incrementAndGet)
+            first.add(new GossipServers(
+                            servers::alive, () -> 4, server -> false, new Random(seed), failures::incrementAndGet)
                     .server());
         }
         assertThat(first).hasSize(3);
+    }
+
+    @Test
+    void serverThatReturnsDoesNotReplaceTheCurrentOne() {
+        List<ServerMember> alive = new ArrayList<>(servers.alive());
+        GossipServers choice = new GossipServers(() -> alive, () -> 4, _ -> false, new Random(1), () -> {});
+        ServerAddress current = alive.getFirst().rpcAddress();
+        choice.prefer(current);
+        for (int flap = 0; flap < 32; flap++) {
+            ServerMember flapping = alive.removeLast();
+            assertThat(choice.server()).isEqualTo(current);
+            alive.add(flapping);
+            assertThat(choice.server()).isEqualTo(current);
+        }
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.server.route.ServerProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,7 +149,7 @@ class ServerHealthTest {
     void anUnrepeatableWriteIsSentOnceAndFailsWhenItsServerIsGone() {
         servers.inject(first, Fault.FROZEN);
         Call write = send(AclMethods.POLICY_SET);
-        advance(ServerWatch.GONE.toMillis());
+        advance(7000);
         assertThat(write.outcome).isEqualTo("waiting");
         advance(4000);
 
@@ -266,6 +267,26 @@ class ServerHealthTest {
         }
     }
 
+    private Call lookUpToken() {
+        return new Call(agent.router
+                .untilOutage(agent.health, servers.clock)
+                .call(
+                        AclMethods.TOKEN_READ,
+                        AclMethods.TOKEN_READ.requestCodec().zero(),
+                        Caller.SELF));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CRASHED, 10", "FROZEN, 10", "CRASHED, 5000", "FROZEN, 100000"})
+    void aTokenLookupOutlastsOneServersFailureAndASlowHandshake(Fault fault, int members) {
+        servers.members = members;
+        servers.handshake = Duration.ofMillis(1500);
+        Call lookup = lookUpToken();
+        servers.inject(first, fault);
+        advance(12_000);
+        assertThat(lookup.outcome).isEqualTo("ok");
+    }
+
     @Test
     void rebalancingSkipsAServerWithoutALeader() {
         ServerAddress second = otherThan(first);
@@ -364,7 +385,7 @@ class ServerHealthTest {
     @Test
     void probeDialsOnce() {
         servers.inject(first, Fault.CRASHED);
-        Call probe = new Call(new ServerProbe(servers, "dc1").read(first, true));
+        Call probe = new Call(new ServerProbe(servers).read(first, true));
 
         assertThat(probe.outcome).isEqualTo("connection refused");
         assertThat(servers.requests).hasSize(1);
@@ -373,7 +394,7 @@ class ServerHealthTest {
     @Test
     void probeRepeatsARequestThatGotNoResponse() {
         servers.inject(first, Fault.FROZEN);
-        Call probe = new Call(new ServerProbe(servers, "dc1").read(first, true));
+        Call probe = new Call(new ServerProbe(servers).read(first, true));
         advance(6000);
         servers.inject(first, Fault.NONE);
         advance(100);

@@ -26,12 +26,18 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.select.Network;
+import dev.praetor.rpc.select.ServerChoice;
+import dev.praetor.rpc.select.ServerHealth;
 import dev.praetor.server.members.LanServers;
 import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.route.CallBodies;
 import dev.praetor.server.route.CallTimes;
+import dev.praetor.server.route.ClientRouter;
+import dev.praetor.server.route.GossipServers;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.ServerClient;
+import dev.praetor.server.route.ServerProbe;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,6 +82,13 @@ final class SimulatedServers implements CallClient {
     /** A blocking query returns when this exceeds its index. */
     long index = 1;
 
+    /** The number of calls that were canceled before their response. */
+    int cancellations;
+
+    /** How much longer a server's first calls take. */
+    Duration handshake = Duration.ZERO;
+
+    private final Map<ServerAddress, Long> connectedAt = new HashMap<>();
     private final Map<ServerAddress, Fault> faults = new HashMap<>();
     private final LanServers lan = new LanServers(
             "dc1",
@@ -85,7 +98,7 @@ final class SimulatedServers implements CallClient {
         lan.refresh();
     }
 
-    private static Member member(int number) {
+    static Member member(int number) {
         return new Member(
                 "s" + number,
                 new InetSocketAddress("127.0.0." + number, 8301),
@@ -189,7 +202,7 @@ final class SimulatedServers implements CallClient {
         Agent(long seed) {
             this(
                     seed,
-                    new ServerSelector(lan, () -> members, _ -> false, new Random(seed), () -> {}),
+                    new GossipServers(lan::alive, () -> members, _ -> false, new Random(seed), () -> {}),
                     SimulatedServers.this);
         }
 
@@ -197,8 +210,8 @@ final class SimulatedServers implements CallClient {
             Random random = new Random(seed);
             health = new ServerHealth(
                     choice,
-                    new ServerProbe(network, "dc1"),
-                    new ServerHealth.Context(clock, timers, Runnable::run, random, () -> switches++));
+                    new ServerProbe(network),
+                    new ServerHealth.Context(Network.LAN, clock, timers, Runnable::run, random, () -> switches++));
             CallTimes times = new CallTimes(() -> Duration.ofSeconds(60), HOLD, QueryTimes.DEFAULT);
             router = new ClientRouter(
                     new ServerClient(network, health, times, clock),
@@ -221,7 +234,10 @@ final class SimulatedServers implements CallClient {
         private final QueryOptions options;
         private final long sentAt = clock.nanoTime();
         private final Duration timeout;
-        private final PendingReply<byte[]> reply = new PendingReply<>(() -> cancelled = true);
+        private final PendingReply<byte[]> reply = new PendingReply<>(() -> {
+            cancelled = true;
+            cancellations++;
+        });
         private boolean cancelled;
 
         /** A server holds a call from the moment that it loses its leader, however long the call was parked before. */
@@ -237,7 +253,8 @@ final class SimulatedServers implements CallClient {
             if (fault() == Fault.CRASHED) {
                 reply.fail(CallFailedException.unconnected("connection refused", null));
             } else {
-                timers.schedule(latency, this::poll);
+                long ready = connectedAt.computeIfAbsent(server, _ -> sentAt + handshake.toNanos());
+                timers.schedule(latency.plusNanos(Math.max(0, ready - sentAt)), this::poll);
             }
         }
 

@@ -1,8 +1,6 @@
 package dev.praetor.agent.stream;
 
 import dev.praetor.agent.acl.LocalPermissions;
-import dev.praetor.agent.client.ServerHealth;
-import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.RpcKeys;
@@ -13,6 +11,8 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.http2.GrpcObserver;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.select.ServerHealth;
+import dev.praetor.server.route.ServerProbe;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

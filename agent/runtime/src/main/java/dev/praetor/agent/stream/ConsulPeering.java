@@ -18,8 +18,8 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.select.Destination;
 import dev.praetor.server.route.CallTimes;
-import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -42,7 +42,7 @@ public final class ConsulPeering implements Router, AutoCloseable {
             Router delegate,
             BooleanSupplier consulServers,
             Dialer dialer,
-            ServerClient.Destination servers,
+            Destination servers,
             CallTimes times,
             Timers timers) {
         this.delegate = delegate;

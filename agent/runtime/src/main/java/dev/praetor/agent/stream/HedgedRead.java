@@ -1,11 +1,11 @@
 package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.server.route.ServerProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

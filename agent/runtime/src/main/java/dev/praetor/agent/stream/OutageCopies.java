@@ -1,6 +1,5 @@
 package dev.praetor.agent.stream;
 
-import dev.praetor.agent.client.ServerProbe;
 import dev.praetor.agent.stream.IndexedCopy.Result;
 import dev.praetor.agent.stream.IndexedCopy.Sent;
 import dev.praetor.agent.stream.IndexedCopy.Subject;
@@ -16,6 +15,7 @@ import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.server.route.ServerProbe;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

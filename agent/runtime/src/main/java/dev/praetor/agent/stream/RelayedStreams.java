@@ -12,7 +12,7 @@ import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.client.Dialer;
-import dev.praetor.server.route.ServerClient;
+import dev.praetor.rpc.select.Destination;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -30,7 +30,7 @@ public final class RelayedStreams implements Method {
 
     private final Method local;
     private final String datacenter;
-    private final Function<String, ServerClient.Destination> servers;
+    private final Function<String, Destination> servers;
     private final Dialer dialer;
     private final ConcurrentMap<String, ServerStreams> streams = new ConcurrentHashMap<>();
 
@@ -40,8 +40,7 @@ public final class RelayedStreams implements Method {
      * @param local handles subscriptions for the local datacenter
      * @param servers selects a server in a datacenter
      */
-    public RelayedStreams(
-            Method local, String datacenter, Function<String, ServerClient.Destination> servers, Dialer dialer) {
+    public RelayedStreams(Method local, String datacenter, Function<String, Destination> servers, Dialer dialer) {
         this.local = local;
         this.datacenter = datacenter;
         this.servers = servers;
@@ -55,7 +54,7 @@ public final class RelayedStreams implements Method {
             local.call(request, responder);
             return;
         }
-        ServerClient.Destination destination = servers.apply(targetDatacenter);
+        Destination destination = servers.apply(targetDatacenter);
         try {
             // Fails for an unknown datacenter, whose name must not be stored.
             destination.server();

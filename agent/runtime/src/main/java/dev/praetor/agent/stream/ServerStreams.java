@@ -17,8 +17,8 @@ import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.client.DialListener;
 import dev.praetor.rpc.client.Dialer;
-import dev.praetor.server.route.SentCall;
-import dev.praetor.server.route.ServerClient;
+import dev.praetor.rpc.select.Destination;
+import dev.praetor.rpc.select.SentCall;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ final class ServerStreams implements AutoCloseable {
     private static final Duration BALANCED_KEEPALIVE = Duration.ofSeconds(3);
 
     private final Dialer dialer;
-    private final ServerClient.Destination servers;
+    private final Destination servers;
     private final GrpcObserver observer;
 
     @GuardedBy("this")
@@ -54,11 +54,11 @@ final class ServerStreams implements AutoCloseable {
     @GuardedBy("this")
     private boolean closed;
 
-    ServerStreams(Dialer dialer, ServerClient.Destination servers) {
+    ServerStreams(Dialer dialer, Destination servers) {
         this(dialer, servers, GrpcObserver.NONE);
     }
 
-    ServerStreams(Dialer dialer, ServerClient.Destination servers, GrpcObserver observer) {
+    ServerStreams(Dialer dialer, Destination servers, GrpcObserver observer) {
         this.observer = observer;
         this.dialer = dialer;
         this.servers = servers;
@@ -109,7 +109,6 @@ final class ServerStreams implements AutoCloseable {
         @Override
         public void failed(CallFailedException cause) {
             servers.failed(server, "subscribe", String.valueOf(cause.getMessage()));
-            servers.unavailable();
             end();
             startWaiting(null);
         }

@@ -23,8 +23,8 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.settings.QueryTimes;
 import dev.praetor.rpc.client.Dialer;
+import dev.praetor.rpc.select.Destination;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
-import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -88,7 +88,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     public StreamedHealth(
             Router delegate,
             Dialer dialer,
-            ServerClient.Destination servers,
+            Destination servers,
             String datacenter,
             QueryTimes times,
             Timers timers,

@@ -3,9 +3,6 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.acl.LocalPermissions;
-import dev.praetor.agent.client.ServerHealth;
-import dev.praetor.agent.client.ServerProbe;
-import dev.praetor.agent.client.ServerSelector;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigFixture;
 import dev.praetor.base.metrics.MetricNames;
@@ -29,7 +26,10 @@ import dev.praetor.rpc.TransportSecurity;
 import dev.praetor.rpc.client.ConnectionPool;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
-import dev.praetor.server.members.LanServers;
+import dev.praetor.rpc.select.Network;
+import dev.praetor.rpc.select.ServerHealth;
+import dev.praetor.server.route.GossipServers;
+import dev.praetor.server.route.ServerProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,11 +79,13 @@ final class ClientReadsTest {
     }
 
     private ClientReads.Servers servers(Dialer dialer, ConnectionPool pool, ManualClock clock, ManualTimers timers) {
-        ServerSelector none = new ServerSelector(
-                new LanServers("dc1", List::of), () -> 1, _ -> true, new Random(1), () -> streamRequested = true);
-        ServerProbe probe = new ServerProbe(pool, "dc1");
+        GossipServers none =
+                new GossipServers(List::of, () -> 1, _ -> true, new Random(1), () -> streamRequested = true);
+        ServerProbe probe = new ServerProbe(pool);
         ServerHealth health = new ServerHealth(
-                none, probe, new ServerHealth.Context(clock, timers, Runnable::run, new Random(1), () -> {}));
+                none,
+                probe,
+                new ServerHealth.Context(Network.LAN, clock, timers, Runnable::run, new Random(1), () -> {}));
         return new ClientReads.Servers(this::callServer, dialer, health, probe);
     }
 

@@ -40,8 +40,8 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.rpc.port.PortServices;
 import dev.praetor.rpc.port.ServerPort;
-import dev.praetor.server.route.SentCall;
-import dev.praetor.server.route.ServerClient;
+import dev.praetor.rpc.select.Destination;
+import dev.praetor.rpc.select.SentCall;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -298,7 +298,7 @@ final class StreamedHealthTest {
         CompletableFuture<Status> ended = new CompletableFuture<>();
         try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ServerStreams streams =
-                        new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), new ServerClient.Destination() {
+                        new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), new Destination() {
                             @Override
                             public ServerAddress server() {
                                 return new ServerAddress(

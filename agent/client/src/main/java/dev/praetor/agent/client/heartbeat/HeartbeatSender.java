@@ -1,6 +1,5 @@
 package dev.praetor.agent.client.heartbeat;
 
-import dev.praetor.agent.client.ServerChoice;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.SerialExecutor;
@@ -13,6 +12,7 @@ import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.EventCursor;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
+import dev.praetor.model.heartbeat.HeartbeatResponseCodec;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.HeartbeatMethods;
@@ -22,6 +22,7 @@ import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.select.ServerChoice;
 import dev.praetor.server.route.PeerClient;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -69,6 +70,16 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     private static final String NO_SERVERS = "No known Consul servers";
 
+    private enum State {
+        /** No address is known. */
+        IDLE,
+        /** Tries one address after another with heartbeats that a server responds to at once, and pauses between rounds. */
+        CONNECTING,
+        /** The current server holds a heartbeat. A failure, a move or a leave leads back to {@code CONNECTING}. */
+        ATTACHED,
+        CLOSED
+    }
+
     /** Must not block. */
     public interface Listener {
         void responded(HeartbeatResponse response);
@@ -110,13 +121,11 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     private volatile List<InetSocketAddress> learned = List.of();
     private volatile List<InetSocketAddress> configured = List.of();
-    private volatile int members;
+    private volatile HeartbeatResponse lastResponse = HeartbeatResponseCodec.ZERO;
     private final AtomicLong generation = new AtomicLong();
 
+    private State state = State.IDLE;
     private HeartbeatTimings timings = HeartbeatTimings.DEFAULT;
-    private EventCursor cursor = EventCursor.NONE;
-    private long serversHash;
-    private long admittedIndex;
     private @Nullable Long firstResponseAt;
     private long lastResponseAt;
 
@@ -124,12 +133,6 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     /** Starts the next attempt. */
     private Timers.Timeout timer = () -> {};
-
-    /** Whether the sender waits for an address. */
-    private boolean isIdle = true;
-
-    /** Whether the server may hold the latest heartbeat. */
-    private boolean isHeld;
 
     private long attempt;
     private int failures;
@@ -140,7 +143,6 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     private boolean rejected;
     private boolean leaving;
-    private boolean closed;
 
     /** Does nothing until it has an address. */
     public HeartbeatSender(String datacenter, AgentDetails agent, Transport transport, Listener listener) {
@@ -177,7 +179,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     private void addressesChanged() {
         learned = candidates.learned();
         configured = candidates.configured();
-        if (isIdle) {
+        if (state == State.IDLE) {
             tryNext();
         }
     }
@@ -196,7 +198,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     /** Does nothing if the next attempt must wait for one in flight, whose failure calls this again. */
     private void tryNext() {
         int size = candidates.size();
-        isIdle = size == 0 && inFlight.isEmpty();
+        state = size == 0 && inFlight.isEmpty() ? State.IDLE : State.CONNECTING;
         if (size == 0 || failures % size + inFlight.size() >= size) {
             return;
         }
@@ -229,20 +231,20 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     }
 
     private void call(ServerAddress server, boolean held) {
-        if (closed) {
+        if (state == State.CLOSED) {
             return;
         }
-        isHeld = held;
+        state = held ? State.ATTACHED : State.CONNECTING;
         long number = attempt;
         HeartbeatRequest request = new HeartbeatRequest(
                 datacenter,
                 agent,
                 leaving,
-                serversHash,
-                held ? cursor : EventCursor.NONE,
+                lastResponse.serversHash(),
+                held ? lastResponse.cursor() : EventCursor.NONE,
                 lookback(),
                 processSecret,
-                admittedIndex,
+                lastResponse.admits() ? lastResponse.statusIndex() : 0,
                 new WriteRequest(transport.token().get()));
         Duration timeout = held ? timings.overdue() : timings.patience();
         long deadline = transport.clock().nanoTime() + timeout.toNanos();
@@ -297,11 +299,8 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         failures = 0;
         rounds = 0;
         reason = "";
-        members = response.members();
+        lastResponse = response;
         timings = new HeartbeatTimings(response.timeout());
-        cursor = response.cursor();
-        admittedIndex = response.admits() ? response.statusIndex() : 0;
-        serversHash = response.serversHash();
         lastResponseAt = transport.clock().nanoTime();
         firstResponseAt = firstResponseAt == null ? lastResponseAt : firstResponseAt;
         long number = nextAttempt();
@@ -352,11 +351,12 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
                 .addKeyValue("error", cause.getMessage())
                 .log("heartbeat failed");
         inFlight.remove(server.address());
+        state = State.CONNECTING;
         if (++failures == 1) {
             Tasks.run("heartbeat_listener", listener::interrupted);
         }
         // Timeouts are spread over the interval anyway, but all agents notice a closed connection at once.
-        Duration pause = failures == 1 && !timedOut ? jitter(SPREAD_PER_MEMBER.multipliedBy(members)) : Duration.ZERO;
+        Duration pause = failures == 1 && !timedOut ? jitter(SPREAD_PER_MEMBER.multipliedBy(members())) : Duration.ZERO;
         if (failures % Math.max(1, candidates.size()) == 0) {
             nextAttempt();
             pause = pause.plus(endRound());
@@ -396,7 +396,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     /** Returns 0 before the first response. */
     @Override
     public int members() {
-        return members;
+        return lastResponse.members();
     }
 
     @Override
@@ -425,10 +425,15 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         disconnect(server);
         executor.execute(() -> {
             // Other attempts must be left to fail, or the sender would never try or resolve another address.
-            if (isHeld && inFlight.containsKey(server.address())) {
+            if (state == State.ATTACHED && inFlight.containsKey(server.address())) {
                 send(server, false);
             }
         });
+    }
+
+    @Override
+    public boolean spreadsReconnects() {
+        return true;
     }
 
     @Override
@@ -436,9 +441,8 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         return generation.get();
     }
 
-    /** Keeps the server, because the heartbeat in flight notices the same failure and moves on. */
     @Override
-    public void unavailable() {
+    public void failed(ServerAddress server, String method, String reason) {
         transport.onFailure().run();
     }
 
@@ -456,7 +460,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     @Override
     public List<ServerAddress> shuffled() {
         List<ServerAddress> servers = new ArrayList<>();
-        if (transport.random().nextInt(Math.max(1, members)) < MAX_MOVES) {
+        if (transport.random().nextInt(Math.max(1, members())) < MAX_MOVES) {
             learned.forEach(address -> servers.add(serverAt(address)));
             Collections.shuffle(servers, transport.random());
         }
@@ -475,15 +479,11 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         }
     }
 
-    /** Does nothing: the heartbeats keep trying. */
-    @Override
-    public void noneResponded() {}
-
     /** Stops without leaving. Idempotent. */
     @Override
     public void close() {
         executor.execute(() -> {
-            closed = true;
+            state = State.CLOSED;
             nextAttempt();
         });
     }

@@ -1,4 +1,4 @@
-package dev.praetor.agent.client;
+package dev.praetor.rpc.select;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
@@ -6,11 +6,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.SentCall;
-import dev.praetor.server.route.ServerClient;
-import dev.praetor.server.route.WaitingCalls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,10 +79,7 @@ final class WatchedServer {
     /** In a large datacenter, a server may reject a blocking query before a routine probe finds that it has no leader. */
     private boolean isOnlyOneWithoutLeader(Throwable cause) {
         long recently = health.now() - RECENT.toNanos();
-        return cause instanceof TryAgainException again
-                && again.code() == ErrorCode.NO_LEADER
-                && provenAt < recently
-                && health.provenAt() >= recently;
+        return ErrorCode.of(cause) == ErrorCode.NO_LEADER && provenAt < recently && health.provenAt() >= recently;
     }
 
     private void responded(Condition shown) {
@@ -96,6 +89,10 @@ final class WatchedServer {
         if (!trusted) {
             update(() -> watch.ownResponded(shown, health.now()));
         }
+    }
+
+    void callFailed() {
+        update(() -> watch.callFailed(health.now()));
     }
 
     /** Returns whether this server or another one responds. Never fails. */
@@ -130,31 +127,30 @@ final class WatchedServer {
     private final class Actions implements ServerWatch.Actions {
 
         @Override
-        public boolean probeOwn(long round, boolean full) {
+        public boolean probeOwn(ServerWatch.Round round, boolean full) {
             trusted = false;
             if (isSuperseded()) {
                 // No probe can reach the old connection, so only the responses to its calls count.
                 return false;
             }
             long sentAt = health.now();
-            health.probe()
-                    .examine(
-                            server,
-                            full,
-                            (shown, lags) -> update(() -> {
-                                long now = health.now();
-                                if (lags != null) {
-                                    watch.lags(lags);
-                                }
-                                if (shown == Condition.RESPONDS) {
-                                    pacing.roundTrip(now - sentAt);
-                                }
-                                if (shown == Condition.SILENT) {
-                                    watch.probeFailed(round, now);
-                                } else {
-                                    watch.ownResponded(shown, now);
-                                }
-                            }));
+            health.probe.examine(
+                    server,
+                    full,
+                    (shown, lags) -> update(() -> {
+                        long now = health.now();
+                        if (lags != null) {
+                            watch.lags(lags);
+                        }
+                        if (shown == Condition.RESPONDS) {
+                            pacing.roundTrip(now - sentAt);
+                        }
+                        if (shown == Condition.SILENT) {
+                            watch.probeFailed(round, now);
+                        } else {
+                            watch.ownResponded(shown, now);
+                        }
+                    }));
             return true;
         }
 
@@ -164,18 +160,17 @@ final class WatchedServer {
         }
 
         @Override
-        public void probe(ServerAddress candidate, long round) {
-            health.probe()
-                    .examine(
-                            candidate,
-                            true,
-                            (shown, _) -> update(() -> {
-                                if (shown == Condition.SILENT) {
-                                    watch.probeFailed(round, health.now());
-                                } else {
-                                    watch.otherResponded(candidate, shown, round, health.now());
-                                }
-                            }));
+        public void probe(ServerAddress candidate, ServerWatch.Round round) {
+            health.probe.examine(
+                    candidate,
+                    true,
+                    (shown, _) -> update(() -> {
+                        if (shown == Condition.SILENT) {
+                            watch.probeFailed(round, health.now());
+                        } else {
+                            watch.otherResponded(candidate, shown, round, health.now());
+                        }
+                    }));
         }
 
         @Override
@@ -184,12 +179,20 @@ final class WatchedServer {
             reconnected = false;
             calls.move();
             if (gone) {
-                calls.failUnrepeatable(ServerClient.outcomeUnknown("the server", server));
+                calls.failUnrepeatable(WaitingCalls.outcomeUnknown("the server", server));
             }
         }
 
         @Override
+        public void down(boolean gone) {
+            health.down(server.datacenter(), gone);
+        }
+
+        @Override
         public void reached(boolean any) {
+            if (any) {
+                health.reached();
+            }
             checks.forEach(reply -> Tasks.run("server_check", () -> reply.succeed(any)));
             checks.clear();
         }

@@ -1,7 +1,7 @@
-package dev.praetor.agent.client;
+package dev.praetor.rpc.select;
 
 /** What a server has shown, from worst to best. */
-enum Condition {
+public enum Condition {
     SILENT,
     /** It serves stale reads, but may have lost the leader. */
     RESPONDS,

@@ -1,4 +1,4 @@
-package dev.praetor.agent.client;
+package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -12,19 +12,20 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.PeerClient;
+import dev.praetor.rpc.select.Condition;
+import dev.praetor.rpc.select.Probe;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the cheapest requests to one particular server, without retrying on others. Consul's servers support them too, and
  * they need no token. A reply fails within a few {@link #TIMEOUT}s if there is no response. Thread-safe.
  */
-public final class ServerProbe {
+public final class ServerProbe implements Probe {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -32,35 +33,24 @@ public final class ServerProbe {
     private static final Duration MAX_LAG = Duration.ofSeconds(10);
 
     private final PeerClient client;
-    private final String datacenter;
 
-    public ServerProbe(CallClient connections, String datacenter) {
+    public ServerProbe(CallClient connections) {
         this.client = new PeerClient(connections);
-        this.datacenter = datacenter;
     }
 
-    /** Gets the results of {@link #examine}. */
-    @FunctionalInterface
-    interface Listener {
-
-        /** {@code lags} is whether the server reports an outdated state, or {@code null} if this step does not tell. */
-        void showed(Condition condition, @Nullable Boolean lags);
+    /** Succeeds if the server's process responds, even if it can serve no reads. */
+    public Reply<?> ping(ServerAddress server) {
+        return client.call(server, StatusMethods.PING, Nothing.INSTANCE, TIMEOUT.multipliedBy(2));
     }
 
-    /**
-     * Reports {@code SILENT} if the server does not respond. Otherwise reports {@code RESPONDS}, and later {@code USABLE} if
-     * it is.
-     *
-     * @param full whether to read from the server and through it, even if it knows a leader. Asking for the leader is
-     *     cheaper, and exempt from rate limits
-     */
-    void examine(ServerAddress server, boolean full, Listener listener) {
+    @Override
+    public void examine(ServerAddress server, boolean full, Listener listener) {
         if (full) {
             examineFully(server, listener);
             return;
         }
         DCSpecificRequest request =
-                new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", QueryOptionsCodec.ZERO);
+                new DCSpecificRequest(server.datacenter(), null, QuerySourceCodec.ZERO, "", QueryOptionsCodec.ZERO);
         call(server, StatusMethods.LEADER, request).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<String>(String leader) && !leader.isEmpty()) {
                 listener.showed(Condition.RESPONDS, null);
@@ -101,7 +91,7 @@ public final class ServerProbe {
     public Reply<QueryMeta> read(ServerAddress server, boolean stale) {
         // The instances do not matter, so the service need not exist.
         ServiceSpecificRequest request = new ServiceSpecificRequestBuilder()
-                .datacenter(datacenter)
+                .datacenter(server.datacenter())
                 .serviceName("praetor-probe")
                 .options(new QueryOptionsBuilder().allowStale(stale).build())
                 .build();

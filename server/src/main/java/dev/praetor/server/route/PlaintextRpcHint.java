@@ -1,4 +1,4 @@
-package dev.praetor.agent.client;
+package dev.praetor.server.route;
 
 import dev.praetor.rpc.ServerAddress;
 import java.util.Set;

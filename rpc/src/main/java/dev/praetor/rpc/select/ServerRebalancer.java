@@ -1,17 +1,16 @@
-package dev.praetor.server.members;
+package dev.praetor.rpc.select;
 
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.TestSpeedup;
 import dev.praetor.base.time.Timers;
-import dev.praetor.protocol.Nothing;
-import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.route.PeerClient;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -23,7 +22,6 @@ public final class ServerRebalancer implements AutoCloseable {
 
     private static final Duration PERIOD = Duration.ofMinutes(2);
     private static final Duration JITTER = Duration.ofMinutes(1);
-    private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * The retry delay when no server responds, so that a network outage of seconds does not separate datacenters for
@@ -41,11 +39,11 @@ public final class ServerRebalancer implements AutoCloseable {
         void prefer(ServerAddress server);
 
         /** Called when no server responded. */
-        void noneResponded();
+        default void noneResponded() {}
     }
 
     private final Supplier<List<? extends Servers>> groups;
-    private final PeerClient client;
+    private final Function<ServerAddress, Reply<?>> ping;
     private final Timers timers;
     private final RandomGenerator random;
     private final AtomicLong rounds = new AtomicLong();
@@ -57,9 +55,12 @@ public final class ServerRebalancer implements AutoCloseable {
      * @param groups supplies the groups for each round; one server is selected from each
      */
     public ServerRebalancer(
-            Supplier<List<? extends Servers>> groups, PeerClient client, Timers timers, RandomGenerator random) {
+            Supplier<List<? extends Servers>> groups,
+            Function<ServerAddress, Reply<?>> ping,
+            Timers timers,
+            RandomGenerator random) {
         this.groups = groups;
-        this.client = client;
+        this.ping = ping;
         this.timers = timers;
         this.random = random;
     }
@@ -96,14 +97,13 @@ public final class ServerRebalancer implements AutoCloseable {
             return;
         }
         ServerAddress candidate = candidates.next();
-        client.call(candidate, StatusMethods.PING, Nothing.INSTANCE, PING_TIMEOUT)
-                .whenDone(outcome -> {
-                    if (outcome instanceof Outcome.Success<Nothing>) {
-                        servers.prefer(candidate);
-                    } else {
-                        tryNext(servers, candidates, round);
-                    }
-                });
+        ping.apply(candidate).whenDone(outcome -> {
+            if (outcome instanceof Outcome.Success<?>) {
+                servers.prefer(candidate);
+            } else {
+                tryNext(servers, candidates, round);
+            }
+        });
     }
 
     @Override

@@ -1,4 +1,4 @@
-package dev.praetor.agent.client;
+package dev.praetor.server.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

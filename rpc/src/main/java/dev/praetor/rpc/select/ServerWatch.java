@@ -1,4 +1,4 @@
-package dev.praetor.agent.client;
+package dev.praetor.rpc.select;
 
 import dev.praetor.rpc.ServerAddress;
 import java.time.Duration;
@@ -50,18 +50,21 @@ final class ServerWatch {
          *
          * @return false if no probe can reach the server
          */
-        boolean probeOwn(long round, boolean full);
+        boolean probeOwn(Round round, boolean full);
 
         /** Returns the other servers, in the order in which to probe them. */
         List<ServerAddress> candidates();
 
-        void probe(ServerAddress candidate, long round);
+        void probe(ServerAddress candidate, Round round);
 
         /** Moves the waiting calls. If the server is {@code gone}, those that cannot move fail. */
         void leaveFor(ServerAddress better, boolean gone);
 
         /** Reports that a server has responded in this round, or that the round has ended without a response. */
         void reached(boolean any);
+
+        /** Reports that every probe has failed, or that none gets a response and the watched server is {@code gone}. */
+        void down(boolean gone);
     }
 
     /**
@@ -73,9 +76,28 @@ final class ServerWatch {
      */
     record Calls(boolean any, OptionalLong oldestPrompt, long provenAt) {}
 
+    /** One comparison of the watched server with the others, from {@code PROBING} to the end of the pause. */
+    static final class Round {
+        private final long start;
+        private final Queue<ServerAddress> candidates = new ArrayDeque<>();
+
+        /** Delays the end of {@code PROBING} in a large datacenter. */
+        private long earliestSearch;
+
+        private long lastProbeAt;
+        private int openProbes = 1;
+        private Condition own = Condition.SILENT;
+        private Condition best = Condition.SILENT;
+        private @Nullable ServerAddress bestServer;
+
+        private Round(long now) {
+            start = now;
+            lastProbeAt = now;
+        }
+    }
+
     private final Pacing pacing;
     private final Actions actions;
-    private final Queue<ServerAddress> candidates = new ArrayDeque<>();
 
     private State state = State.TRUSTED;
     private long trustedAt;
@@ -87,16 +109,7 @@ final class ServerWatch {
     /** The end of the current state, except {@code TRUSTED}. */
     private long dueAt;
 
-    /** Delays the end of {@code PROBING} in a large datacenter. */
-    private long earliestSearch;
-
-    private long round;
-    private long roundStart;
-    private long lastProbeAt;
-    private int openProbes;
-    private Condition own = Condition.SILENT;
-    private Condition best = Condition.SILENT;
-    private @Nullable ServerAddress bestServer;
+    private Round round = new Round(0);
 
     ServerWatch(Pacing pacing, Actions actions, long now) {
         this.pacing = pacing;
@@ -115,7 +128,7 @@ final class ServerWatch {
             long next = switch (state) {
                 case TRUSTED -> calls.any() ? Math.min(slowAt(calls, now), routineAt(calls)) : NEVER;
                 case DISTRUSTED -> calls.any() ? dueAt : NEVER;
-                case PROBING -> Math.max(dueAt, earliestSearch);
+                case PROBING -> Math.max(dueAt, round.earliestSearch);
                 case SEARCHING, LEAVING -> dueAt;
             };
             if (next > now) {
@@ -125,7 +138,7 @@ final class ServerWatch {
                 case TRUSTED -> probeTrusted(calls, now);
                 case DISTRUSTED -> startRound(true, 2 * pacing.timeout(now), now);
                 case PROBING -> startSearch(now);
-                case SEARCHING -> probeNext(now);
+                case SEARCHING -> probeNext(calls, now);
                 case LEAVING -> leave(calls, now);
             }
         }
@@ -155,6 +168,13 @@ final class ServerWatch {
         startRound(slow || fullProbeDueAt() <= now, (slow ? 1 : 2) * pacing.timeout(now), now);
     }
 
+    /** Records that a call got no response or found no leader. */
+    void callFailed(long now) {
+        if (state == State.TRUSTED || (state == State.DISTRUSTED && dueAt <= now)) {
+            startRound(true, 2 * pacing.timeout(now), now);
+        }
+    }
+
     /** Makes sure that {@link Actions#reached} is called soon. */
     void check(long now) {
         if (state == State.TRUSTED || state == State.DISTRUSTED) {
@@ -163,64 +183,64 @@ final class ServerWatch {
             actions.reached(true);
             return;
         }
-        earliestSearch = 0;
+        round.earliestSearch = 0;
     }
 
     private void startRound(boolean full, long timeout, long now) {
         suspectedAt = state == State.TRUSTED ? now : suspectedAt;
         fullProbeAt = full ? now : fullProbeAt;
-        Condition last = state == State.TRUSTED ? Condition.RESPONDS : own;
+        Condition last = state == State.TRUSTED ? Condition.RESPONDS : round.own;
         state = State.PROBING;
-        round++;
-        roundStart = now;
-        lastProbeAt = now;
-        openProbes = 1;
-        own = Condition.SILENT;
-        best = Condition.SILENT;
-        bestServer = null;
+        round = new Round(now);
         dueAt = now + timeout + pacing.jitter();
         long delay = pacing.searchDelay();
-        earliestSearch = delay == 0 ? 0 : dueAt + delay;
+        round.earliestSearch = delay == 0 ? 0 : dueAt + delay;
         if (!actions.probeOwn(round, full)) {
             // If it counted as silent, calls would move from one leaderless server to the next, and never fail.
-            own = last;
+            round.own = last;
         }
     }
 
     private void startSearch(long now) {
         state = State.SEARCHING;
-        candidates.clear();
-        candidates.addAll(actions.candidates());
-        dueAt = candidates.isEmpty() ? searchEnd(now) : now;
+        round.candidates.addAll(actions.candidates());
+        dueAt = round.candidates.isEmpty() ? searchEnd(now) : now;
     }
 
     private long searchEnd(long now) {
-        return openProbes == 0 ? now : lastProbeAt + LAST_WAIT.toNanos();
+        return round.openProbes == 0 ? now : round.lastProbeAt + pacing.scaled(LAST_WAIT);
     }
 
-    private void probeNext(long now) {
-        ServerAddress candidate = candidates.poll();
+    private void probeNext(Calls calls, long now) {
+        ServerAddress candidate = round.candidates.poll();
         if (candidate == null) {
             actions.reached(anyResponded());
+            if (!anyResponded() && (round.openProbes == 0 || (failedRounds > 0 && isGone(calls, now)))) {
+                actions.down(isGone(calls, now));
+            }
             distrust(now);
             return;
         }
-        openProbes++;
-        lastProbeAt = now;
-        dueAt = candidates.isEmpty() ? searchEnd(now) : now + STAGGER.toNanos();
+        round.openProbes++;
+        round.lastProbeAt = now;
+        dueAt = round.candidates.isEmpty() ? searchEnd(now) : now + pacing.scaled(STAGGER);
         actions.probe(candidate, round);
     }
 
     private boolean anyResponded() {
-        return own != Condition.SILENT || best != Condition.SILENT;
+        return round.own != Condition.SILENT || round.best != Condition.SILENT;
     }
 
     private void leave(Calls calls, long now) {
-        if (bestServer != null && best.isBetterThan(own)) {
-            long since = Math.max(suspectedAt, calls.oldestPrompt().orElse(now));
-            actions.leaveFor(bestServer, now - since >= GONE.toNanos() * (own == Condition.SILENT ? 1 : 2));
+        if (round.bestServer != null && round.best.isBetterThan(round.own)) {
+            actions.leaveFor(round.bestServer, isGone(calls, now));
         }
         distrust(now);
+    }
+
+    private boolean isGone(Calls calls, long now) {
+        long since = Math.max(suspectedAt, calls.oldestPrompt().orElse(now));
+        return now - since >= GONE.toNanos() * (round.own == Condition.SILENT ? 1 : 2);
     }
 
     private void distrust(long now) {
@@ -243,39 +263,40 @@ final class ServerWatch {
             state = State.TRUSTED;
             trustedAt = now;
             failedRounds = 0;
-        } else if (own == Condition.SILENT) {
-            own = Condition.RESPONDS;
+        } else if (round.own == Condition.SILENT) {
+            round.own = Condition.RESPONDS;
             if (state == State.PROBING) {
-                dueAt = Math.max(dueAt, roundStart + ELECTION.toNanos() + pacing.jitter());
+                dueAt = Math.max(dueAt, round.start + ELECTION.toNanos() + pacing.jitter());
             }
         }
     }
 
     /** Records a candidate's response. It still counts during the pause after its round, since a dial may be slow. */
-    void otherResponded(ServerAddress candidate, Condition shown, long probeRound, long now) {
-        if (probeRound != round || state == State.TRUSTED || !shown.isBetterThan(best)) {
+    void otherResponded(ServerAddress candidate, Condition shown, Round probeRound, long now) {
+        if (!probeRound.equals(round) || state == State.TRUSTED || !shown.isBetterThan(round.best)) {
             return;
         }
         actions.reached(true);
-        best = shown;
-        bestServer = candidate;
-        if (best.isBetterThan(own) && state != State.LEAVING) {
+        round.best = shown;
+        round.bestServer = candidate;
+        if (round.best.isBetterThan(round.own) && state != State.LEAVING) {
             state = State.LEAVING;
             // After an election, all servers become usable at about the same time.
-            dueAt = own == Condition.SILENT ? now : now + pacing.timeout(now) + pacing.jitter();
+            dueAt = round.own == Condition.SILENT ? now : now + pacing.timeout(now) + pacing.jitter();
         }
     }
 
     /** Records that a probe has ended without any response, as when its connection is refused. */
-    void probeFailed(long probeRound, long now) {
-        if (probeRound != round) {
+    void probeFailed(Round probeRound, long now) {
+        if (!probeRound.equals(round)) {
             return;
         }
-        openProbes--;
-        if (state == State.PROBING && own == Condition.SILENT) {
-            dueAt = Math.min(dueAt, now + pacing.jitter());
+        round.openProbes--;
+        if (state == State.PROBING && round.own == Condition.SILENT) {
+            dueAt = now;
+            round.earliestSearch = Math.min(round.earliestSearch, now + pacing.crashDelay());
         } else if (state == State.SEARCHING) {
-            dueAt = candidates.isEmpty() ? searchEnd(now) : now;
+            dueAt = round.candidates.isEmpty() ? searchEnd(now) : now;
         }
     }
 }

@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.select;
 
 import dev.praetor.base.reply.Reply;
 import java.util.function.Supplier;

@@ -1,8 +1,7 @@
-package dev.praetor.agent.client;
+package dev.praetor.rpc.select;
 
 import dev.praetor.base.time.Backoff;
 import java.time.Duration;
-import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
 /** The times of an agent's server checks, in nanoseconds. Pure, and owned by the caller's thread. */
@@ -39,21 +38,27 @@ final class Pacing {
 
     private static final Backoff BETWEEN_ROUNDS = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(2));
 
-    private final IntSupplier members;
+    private final Network network;
+    private final ServerChoice servers;
     private final RandomGenerator random;
     private long roundTrip;
     private int recentSwitches;
     private long switchedAt;
 
-    /** @param members the approximate number of agents in the datacenter */
-    Pacing(IntSupplier members, RandomGenerator random) {
-        this.members = members;
+    Pacing(Network network, ServerChoice servers, RandomGenerator random) {
+        this.network = network;
+        this.servers = servers;
         this.random = random;
+    }
+
+    /** Adapts a time that suits a LAN to the network. */
+    long scaled(Duration time) {
+        return time.toNanos() * (network == Network.WAN ? 2 : 1);
     }
 
     /** Returns the time after which a call or a probe counts as slow. */
     long timeout(long now) {
-        Duration base = Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), ROUND_TRIPS * roundTrip));
+        Duration base = Duration.ofNanos(Math.max(scaled(MIN_TIMEOUT), ROUND_TRIPS * roundTrip));
         return new Backoff(base, MAX_TIMEOUT).exact(switchesUntil(now)).toNanos();
     }
 
@@ -68,7 +73,7 @@ final class Pacing {
 
     /** Adds a sample. One long pause says little about the network, so it moves the estimate only slightly. */
     void roundTrip(long nanos) {
-        roundTrip += (Math.min(nanos, 2 * roundTrip + MIN_TIMEOUT.toNanos()) - roundTrip) / 4;
+        roundTrip += (Math.min(nanos, 2 * roundTrip + scaled(MIN_TIMEOUT)) - roundTrip) / 4;
     }
 
     long jitter() {
@@ -78,14 +83,18 @@ final class Pacing {
     /** Returns how much longer an agent of a large datacenter waits before it opens connections to other servers. */
     long searchDelay() {
         long delay = Math.min(
-                SEARCH_DELAY_PER_MEMBER.toNanos() * (members.getAsInt() - SMALL_DATACENTER),
-                MAX_SEARCH_DELAY.toNanos());
+                SEARCH_DELAY_PER_MEMBER.toNanos() * (servers.members() - SMALL_DATACENTER), MAX_SEARCH_DELAY.toNanos());
         return delay <= 0 ? 0 : delay + random.nextLong(delay);
+    }
+
+    /** Like {@link #searchDelay}, once the server's own probe has failed, so that the search is certainly needed. */
+    long crashDelay() {
+        return servers.spreadsReconnects() ? searchDelay() : 0;
     }
 
     /** Returns the time between routine probes of a server that has only parked calls. */
     long probeInterval() {
-        return perMember(PROBE_INTERVAL_PER_MEMBER, MIN_PROBE_INTERVAL, MAX_PROBE_INTERVAL);
+        return perMember(PROBE_INTERVAL_PER_MEMBER, Duration.ofNanos(scaled(MIN_PROBE_INTERVAL)), MAX_PROBE_INTERVAL);
     }
 
     long pauseAfter(int failedRounds) {
@@ -93,6 +102,6 @@ final class Pacing {
     }
 
     private long perMember(Duration each, Duration min, Duration max) {
-        return Math.clamp(each.toNanos() * members.getAsInt(), min.toNanos(), max.toNanos());
+        return Math.clamp(each.toNanos() * servers.members(), min.toNanos(), max.toNanos());
     }
 }

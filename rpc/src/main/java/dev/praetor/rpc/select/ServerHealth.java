@@ -1,13 +1,11 @@
-package dev.praetor.agent.client;
+package dev.praetor.rpc.select;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
-import dev.praetor.server.members.ServerRebalancer;
-import dev.praetor.server.route.SentCall;
-import dev.praetor.server.route.ServerClient;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,14 +16,16 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * The owner of a client agent's server health. It watches every server that has waiting calls, and moves them when another
+ * The server selector for one datacenter. It watches every server that has waiting calls, and moves them when another
  * server is better. The methods are thread-safe, and the decisions run on a serial executor.
  */
-public final class ServerHealth implements ServerClient.Destination, ServerRebalancer.Servers, AutoCloseable {
+public final class ServerHealth implements Destination, ServerRebalancer.Servers, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger("agent.client");
+    /** Outlasts the pause between two searches, so a busy agent sees one continuous outage. */
+    private static final Duration DOWN_TIME = Duration.ofSeconds(4);
 
     /**
      * The parts of the agent that the checks use.
@@ -33,23 +33,35 @@ public final class ServerHealth implements ServerClient.Destination, ServerRebal
      * @param executor runs the calls that move
      * @param onSwitch called when the agent leaves its current server
      */
-    public record Context(Clock clock, Timers timers, Executor executor, RandomGenerator random, Runnable onSwitch) {}
+    public record Context(
+            Network network,
+            Clock clock,
+            Timers timers,
+            Executor executor,
+            RandomGenerator random,
+            Runnable onSwitch) {}
 
+    final Probe probe;
     private final ServerChoice servers;
-    private final ServerProbe probe;
+    private final Logger log;
     private final Context context;
     private final Pacing pacing;
     private final long origin;
     private final Executor serial = SerialExecutor.draining("server_health", Runnable::run);
     private final Map<ServerAddress, WatchedServer> watched = new ConcurrentHashMap<>();
+    private final WaitingCalls endedByOutage;
+    private long reachedAt;
+    private volatile long downUntil;
     private volatile long provenAt;
     private volatile boolean closed;
 
-    public ServerHealth(ServerChoice servers, ServerProbe probe, Context context) {
+    public ServerHealth(ServerChoice servers, Probe probe, Context context) {
         this.servers = servers;
         this.probe = probe;
         this.context = context;
-        pacing = new Pacing(servers::members, context.random());
+        log = LoggerFactory.getLogger(context.network() == Network.LAN ? "agent.client" : "agent.server.rpc");
+        endedByOutage = new WaitingCalls(context.executor());
+        pacing = new Pacing(context.network(), servers, context.random());
         origin = context.clock().nanoTime();
     }
 
@@ -70,12 +82,16 @@ public final class ServerHealth implements ServerClient.Destination, ServerRebal
 
     @Override
     public void failed(ServerAddress server, String method, String reason) {
+        // A server reports another datacenter's outage to its callers, and would otherwise log each of their requests.
+        log.atLevel(context.network() == Network.LAN ? Level.ERROR : Level.DEBUG)
+                .addKeyValue("method", method)
+                .addKeyValue("server", server.hostAndPort())
+                .addKeyValue("error", reason)
+                .log("RPC failed to server");
         servers.failed(server, method, reason);
-    }
-
-    @Override
-    public void unavailable() {
-        servers.unavailable();
+        if (server.equals(servers.current())) {
+            watch(server).callFailed();
+        }
     }
 
     @Override
@@ -87,6 +103,34 @@ public final class ServerHealth implements ServerClient.Destination, ServerRebal
     public Reply<Boolean> anyResponds() {
         ServerAddress current = servers.current();
         return current == null ? Reply.of(false) : watch(current).anyResponds();
+    }
+
+    /** Returns whether the datacenter has just been found to be down, so that a retry would fail too. */
+    public boolean isDown() {
+        return servers.current() == null || now() < downUntil;
+    }
+
+    /** Cancels a call if all servers stay silent, and fails it with {@link CallFailedException}. */
+    public <T> Reply<T> failIfSilent(Reply<T> call) {
+        return endedByOutage.add(new SentCall<>(call, false, false, null), 0, _ -> {});
+    }
+
+    /** Notes that a search got a response. Call on the serial executor. */
+    void reached() {
+        reachedAt = now();
+        downUntil = 0;
+    }
+
+    /** See {@link ServerWatch.Actions#down}. Call on the serial executor. */
+    void down(String datacenter, boolean gone) {
+        if (gone && now() - Math.max(reachedAt, provenAt) < ServerWatch.GONE.toNanos()) {
+            return;
+        }
+        downUntil = now() + DOWN_TIME.toNanos();
+        if (gone) {
+            endedByOutage.failUnrepeatable(
+                    new CallFailedException("no server of datacenter " + datacenter + " responds", true, null));
+        }
     }
 
     private WatchedServer watch(ServerAddress server) {
@@ -115,11 +159,6 @@ public final class ServerHealth implements ServerClient.Destination, ServerRebal
                 }
             });
         }
-    }
-
-    @Override
-    public void noneResponded() {
-        servers.noneResponded();
     }
 
     /** Stops the checks. The calls are left to their connections. */
@@ -185,15 +224,12 @@ public final class ServerHealth implements ServerClient.Destination, ServerRebal
     void replace(WatchedServer suspect, ServerAddress better, boolean reconnected) {
         boolean wasCurrent = isCurrent(suspect);
         servers.prefer(better);
-        if (!better.equals(suspect.server())) {
-            servers.avoid(suspect.server());
-        }
         if (wasCurrent) {
             pacing.switched(now());
         }
         if (wasCurrent || reconnected) {
             context.onSwitch().run();
-            LOG.atWarn()
+            log.atWarn()
                     .addKeyValue("from", suspect.server().hostAndPort())
                     .addKeyValue("to", better.hostAndPort())
                     .log("switching to another server, because this one does not respond or has lost the leader");
@@ -205,9 +241,5 @@ public final class ServerHealth implements ServerClient.Destination, ServerRebal
         if (!isCurrent(server)) {
             watched.remove(server.server(), server);
         }
-    }
-
-    ServerProbe probe() {
-        return probe;
     }
 }

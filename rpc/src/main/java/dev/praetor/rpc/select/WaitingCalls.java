@@ -1,10 +1,12 @@
-package dev.praetor.server.route;
+package dev.praetor.rpc.select;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.rpc.CallFailedException;
+import dev.praetor.rpc.ServerAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -77,8 +79,14 @@ public final class WaitingCalls {
         forEach(take(true), Entry::repeat);
     }
 
+    /** Returns the error for a call that must not be repeated, and whose server is gone. */
+    public static CallFailedException outcomeUnknown(String role, ServerAddress server) {
+        String message = " stopped responding; the request may or may not have been applied";
+        return new CallFailedException(role + " at " + server.hostAndPort() + message, true, null);
+    }
+
     /** Fails the calls that must not be repeated. The server may still apply them. */
-    public void failUnrepeatable(RuntimeException error) {
+    public void failUnrepeatable(CallFailedException error) {
         forEach(take(false), entry -> entry.finish(new Outcome.Failure<>(error)));
     }
 

@@ -1,0 +1,32 @@
+package dev.praetor.rpc.select;
+
+import dev.praetor.base.reply.Reply;
+import dev.praetor.rpc.ServerAddress;
+
+/** Selects the server to send RPCs to. Thread-safe. */
+@FunctionalInterface
+public interface Destination {
+    /** Returns the server to use. Throws {@code TryAgainException} if there is none yet, or else {@code RpcException}. */
+    ServerAddress server();
+
+    /**
+     * Changes when the open connections to {@link #server} should get no new calls. The address alone does not show
+     * that, because a load balancer leads each connection to another server.
+     */
+    default long generation() {
+        return 0;
+    }
+
+    /** Returns whether two connections to the address may lead to different servers. */
+    default boolean isLoadBalancer(ServerAddress server) {
+        return false;
+    }
+
+    /** Called if a server did not respond or had no leader. Any other error is the response of a working cluster. */
+    default void failed(ServerAddress server, String method, String reason) {}
+
+    /** Returns the final reply of a call, which the destination may move or fail if its server goes bad. */
+    default <T> Reply<T> track(ServerAddress server, SentCall<T> call) {
+        return call.reply();
+    }
+}

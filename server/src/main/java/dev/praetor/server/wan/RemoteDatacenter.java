@@ -1,0 +1,73 @@
+package dev.praetor.server.wan;
+
+import dev.praetor.gossip.MemberEvent;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.protocol.Router;
+import dev.praetor.rpc.ServerAddress;
+import dev.praetor.rpc.select.Probe;
+import dev.praetor.rpc.select.ServerHealth;
+import dev.praetor.rpc.select.ServerRebalancer;
+import dev.praetor.server.members.ServerMember;
+import dev.praetor.server.route.GossipServers;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Another datacenter's servers, with their selector and router. Thread-safe. */
+final class RemoteDatacenter implements ServerRebalancer.Servers {
+    final ServerHealth health;
+    final Router router;
+    private final Map<String, ServerMember> members = new ConcurrentHashMap<>();
+    private volatile boolean unreachable;
+
+    RemoteDatacenter(Probe probe, ServerHealth.Context context, Function<ServerHealth, Router> routing) {
+        health = new ServerHealth(
+                new GossipServers(this::candidates, members::size, _ -> false, context.random(), () -> {}),
+                probe,
+                context);
+        router = routing.apply(health);
+    }
+
+    /** If all servers have failed, gossip may be wrong, or may be slow to notice that the link is back. */
+    private List<ServerMember> candidates() {
+        List<ServerMember> alive = members.values().stream()
+                .filter(server -> server.status() == MemberStatus.ALIVE)
+                .toList();
+        return alive.isEmpty() ? List.copyOf(members.values()) : alive;
+    }
+
+    /** Applies a change in the WAN pool, and returns whether any server remains. */
+    boolean update(MemberEvent.Kind kind, ServerMember server) {
+        switch (kind) {
+            case JOINED, UPDATED -> {
+                members.put(server.name(), server);
+                unreachable = false;
+            }
+            case FAILED -> members.replace(server.name(), server);
+            case LEFT, REAPED -> members.remove(server.name());
+        }
+        return !members.isEmpty();
+    }
+
+    /** Returns whether no server responds to rebalancing. As in Consul, requests then fail without dialing. */
+    boolean isUnreachable() {
+        return unreachable;
+    }
+
+    @Override
+    public List<ServerAddress> shuffled() {
+        return health.shuffled();
+    }
+
+    @Override
+    public void prefer(ServerAddress server) {
+        unreachable = false;
+        health.prefer(server);
+    }
+
+    @Override
+    public void noneResponded() {
+        unreachable = true;
+    }
+}
