@@ -13,8 +13,9 @@ public interface CallClient extends AutoCloseable {
      * @param body the argument, exactly one msgpack value
      * @param timeout the time allowed for the response, starting now
      * @return the response, exactly one msgpack value. Fails with {@link RemoteException} if the server returns an
-     *     error, or with {@link CallFailedException} if there is no response. Canceling closes the stream, which ends a
-     *     blocking query on the server
+     *     error, or with {@link CallFailedException} if there is no response. A large response may wait for memory, and
+     *     fails with {@link dev.praetor.base.memory.MemoryLimitException} if it gets none; the server has then executed the
+     *     call. Canceling closes the stream, which ends a blocking query on the server
      */
     Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout);
 

@@ -28,7 +28,7 @@ public enum HeapShare {
     RUNNING_PROBES(Kind.POOL, 16, "the decoded definitions of large checks while they run"),
 
     RPC_OUTPUT(Kind.RESPONSES, 4, 64, 0, "RPC responses that callers have not read"),
-    RPC_REPLIES(Kind.RESPONSES, 2, "partly received RPC responses"),
+    RPC_REPLIES(Kind.RESPONSES, 2, "RPC responses that are being received or decoded"),
 
     AGENT_CACHE(Kind.CACHE, 8, "the agent cache"),
     LAST_DNS_RESULTS(Kind.CACHE, 16, 0, 32, "the DNS results that a client agent keeps for an outage"),

@@ -115,7 +115,7 @@ public final class MessageReader {
         try {
             Headroom.PROCESS.require(bytes, "the RPC message");
         } catch (MemoryLimitException full) {
-            throw UndecodableException.overLimit(String.valueOf(full.getMessage()));
+            throw UndecodableException.heapFull(full);
         }
     }
 

@@ -36,11 +36,18 @@ public final class ConnectionPool implements CallClient {
     private volatile boolean closed;
 
     public ConnectionPool(Dialer dialer, PoolSettings settings) {
+        this(dialer, settings, HeapPool.of(HeapShare.RPC_REPLIES));
+    }
+
+    /** Creates a pool with the given budget for responses. */
+    public ConnectionPool(Dialer dialer, PoolSettings settings, HeapPool replies) {
         this.dialer = dialer;
         this.loops = dialer.loops();
         this.maxLoops = settings.maxLoops();
-        HeapPool replies = HeapPool.of(HeapShare.RPC_REPLIES);
-        this.limits = new Limits(settings.idleStreams(), settings.idleTime(), MAX_REPLY_SIZE, replies);
+        // A response exists twice while its fragments are joined.
+        int maxReplyBytes = (int) Math.min(MAX_REPLY_SIZE, replies.limit() / 2);
+        this.limits = new Limits(
+                settings.idleStreams(), settings.idleTime(), maxReplyBytes, replies, new LargeResponses(replies));
     }
 
     @Override

@@ -66,6 +66,10 @@ final class Peer {
         }
     }
 
+    EventLoop loop() {
+        return loop;
+    }
+
     Limits settings() {
         return settings;
     }
@@ -175,7 +179,11 @@ final class Peer {
 
     private void expired(PendingCall call) {
         CallStream stream = call.stream;
-        call.fail("i/o deadline reached", null);
+        if (stream != null && stream.hasWaited()) {
+            call.complete(new Outcome.Failure<>(settings.large().exhausted("Timed out behind other large responses")));
+        } else {
+            call.fail("i/o deadline reached", null);
+        }
         release(call, stream);
     }
 

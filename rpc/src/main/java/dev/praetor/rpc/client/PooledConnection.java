@@ -1,6 +1,5 @@
 package dev.praetor.rpc.client;
 
-import dev.praetor.rpc.call.MessageReader;
 import dev.praetor.rpc.yamux.SessionListener;
 import dev.praetor.rpc.yamux.Stream;
 import dev.praetor.rpc.yamux.StreamHandler;
@@ -51,10 +50,7 @@ final class PooledConnection implements SessionListener {
             if (!handler.session().mayOpen()) {
                 return false;
             }
-            stream = new CallStream(
-                    this,
-                    new MessageReader(
-                            peer.settings().maxReplyBytes(), peer.settings().replies()));
+            stream = new CallStream(this, peer);
             stream.attach(handler.session().open(stream));
         }
         active++;
@@ -106,7 +102,7 @@ final class PooledConnection implements SessionListener {
     public StreamHandler accepted(Stream stream) {
         // Servers never open streams, so reset any that they do.
         stream.reset();
-        return new CallStream(this, new MessageReader(0, peer.settings().replies()));
+        return new CallStream(this, peer);
     }
 
     @Override

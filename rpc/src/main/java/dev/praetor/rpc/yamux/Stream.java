@@ -11,6 +11,9 @@ import io.netty.buffer.ByteBuf;
  */
 public final class Stream {
 
+    /** The most bytes that the peer can send before the reader reports any as {@link #consumed}. It can always send half. */
+    public static final int WINDOW = Frames.INITIAL_WINDOW;
+
     /** The stream states, in order. A reset or the end of the session leads to ENDED from any state. */
     private enum Phase {
         OPEN,
@@ -158,6 +161,13 @@ public final class Stream {
         if (phase == Phase.OPEN) {
             unannounced += bytes;
             sendWindowUpdate();
+        }
+    }
+
+    /** Sends an empty window update, so that the peer does not reset a stream whose reader is waiting on purpose. */
+    public void keepAlive() {
+        if (phase == Phase.OPEN) {
+            session.output().header(Frames.WINDOW_UPDATE, 0, id, 0);
         }
     }
 

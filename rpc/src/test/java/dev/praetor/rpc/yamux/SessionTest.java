@@ -237,6 +237,22 @@ class SessionTest {
     }
 
     @Test
+    void emptyWindowUpdatesKeepAWaitingStreamOpen() {
+        acceptStream().keepAlive();
+        assertThat(out.drain()).containsExactly("window 1 0");
+
+        Stream stream = openStream();
+        stream.write(new byte[Frames.INITIAL_WINDOW + 1], EMPTY);
+        for (int update = 0; update < 9; update++) {
+            advance(Duration.ofSeconds(10));
+            dialer.receive(frame(Frames.WINDOW_UPDATE, 0, stream.id(), 0));
+        }
+
+        assertThat(stream.isOpen()).isTrue();
+        assertThat(stream.pending()).isOne();
+    }
+
+    @Test
     void resetsStreamThatStallsMidMessage() {
         Stream stream = acceptStream();
         stream.awaitInput(true);

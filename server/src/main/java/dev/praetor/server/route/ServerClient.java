@@ -161,6 +161,10 @@ public final class ServerClient {
                 timeout);
         PendingReply<RpcResponse<R>> response = new PendingReply<>(sent::cancel);
         sent.whenDone(outcome -> {
+            if (outcome instanceof Outcome.Failure<byte[]>(MemoryLimitException full)) {
+                response.fail(unreceived(method, ticketed, full));
+                return;
+            }
             Outcome<RpcResponse<R>> result =
                     ticketed && outcome instanceof Outcome.Failure<byte[]>(CallFailedException failed) && failed.sent()
                             ? new Outcome.Failure<>(unknown(failed.getMessage()))
@@ -189,6 +193,19 @@ public final class ServerClient {
         } catch (MemoryLimitException tooLarge) {
             return new Outcome.Failure<>(tooLarge);
         }
+    }
+
+    /**
+     * Returns the error for a response that this agent has no memory for. The server is not at fault, and a read is not
+     * repeated. A write has been executed, so its error must not look like a rejection.
+     */
+    private static RuntimeException unreceived(Method<?, ?> method, boolean ticketed, MemoryLimitException full) {
+        if (ticketed && full.isTemporary()) {
+            return unknown(full.getMessage());
+        }
+        return method.routing().repeatable()
+                ? full
+                : new RpcException(CALL_ERROR_PREFIX + "the request may have been applied: " + full.getMessage());
     }
 
     private static RuntimeException failure(Method<?, ?> method, Throwable cause) {

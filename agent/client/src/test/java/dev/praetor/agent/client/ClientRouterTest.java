@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.model.error.ErrorMessages;
@@ -115,6 +116,18 @@ class ClientRouterTest {
     }
 
     @Test
+    void responseThatDoesNotFitIsNotRepeatedAndKeepsTheServer() {
+        ServerAddress requested = selector.server();
+        ClientRouter full = failingWith(MemoryLimitException.tooLarge("RPC response too large"));
+        KeyRequest request = new KeyRequest("", Bytes.of("k"), TestServer.DEFAULT);
+
+        assertThat(new TestServer.Call<>(full.call(KvMethods.GET, request, Caller.SELF)).error())
+                .isEqualTo("RPC response too large");
+        assertThat(selector.server()).isEqualTo(requested);
+        assertThat(failures).hasValue(0);
+    }
+
+    @Test
     void writeWakesBlockingQuery() {
         running.getFirst().put("k", "v");
         long index = read().value().meta().index();
@@ -184,10 +197,14 @@ class ClientRouterTest {
     }
 
     private ClientRouter rejectingWith(String error) {
+        return failingWith(new RemoteException(error));
+    }
+
+    private ClientRouter failingWith(Throwable error) {
         CallClient calls = new CallClient() {
             @Override
             public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
-                return Reply.failed(new RemoteException(error));
+                return Reply.failed(error);
             }
 
             @Override
