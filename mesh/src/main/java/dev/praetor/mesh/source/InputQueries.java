@@ -65,7 +65,7 @@ import java.util.stream.Stream;
 record InputQueries(Environment agent) {
 
     /** For inputs that may come from an unreachable datacenter. Envoy can use the other upstreams meanwhile. */
-    private static final int NO_PATIENCE = 0;
+    static final int NO_PATIENCE = 0;
 
     /** Enough retries to outlast a leader election. */
     static final int SOME_PATIENCE = 5;
@@ -148,7 +148,7 @@ record InputQueries(Environment agent) {
                         input.datacenter(), "mesh-gateway", true, true, QuerySourceCodec.ZERO, "", options),
                 IndexedNodesWithGateways::meta,
                 response -> Instance.of(orEmpty(response.nodes()), "", input.datacenter()),
-                NO_PATIENCE);
+                input.datacenter().equals(agent.datacenter()) ? SOME_PATIENCE : NO_PATIENCE);
     }
 
     InputQuery<?, List<IntentionRule>> intentions(Input.Intentions input, WildcardRules wildcards) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param index extracts the index to block on; {@code null} for a query that has to be polled
  * @param reduce drops everything that proxies do not use
- * @param timeout how many failures count as loading before the rest of the configuration is sent without the input
+ * @param timeout how many failures count as loading before the rest of the configuration is sent without the input;
+ *     with 0, a late first response counts as a failure too
  * @param fallback the value while the servers do not support peering; null if that is a failure like any other
  */
 record InputQuery<R, T>(

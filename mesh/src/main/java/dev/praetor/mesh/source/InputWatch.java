@@ -43,6 +43,9 @@ final class InputWatch<R, T> implements Watch {
     /** Limits the cost of an index that keeps moving while the value stays the same. */
     private static final Duration AFTER_IRRELEVANT_CHANGE = Duration.ofMillis(50);
 
+    /** How long a proxy waits for an input that may come from another datacenter. A silent one returns no error. */
+    static final Duration REMOTE_DEADLINE = Duration.ofSeconds(3);
+
     /** What all watches of a graph share. */
     record Context(Executor executor, SharedTokens tokens, Clock clock, Timers timers, RandomGenerator random) {}
 
@@ -73,7 +76,22 @@ final class InputWatch<R, T> implements Watch {
     static <R, T> Watch start(Key<?> key, InputQuery<R, T> query, Consumer<Result<T>> sink, Context context) {
         InputWatch<R, T> watch = new InputWatch<>(key, query, sink, context);
         watch.send();
+        if (query.timeout() == InputQueries.NO_PATIENCE) {
+            context.timers().schedule(REMOTE_DEADLINE, () -> context.executor().execute(watch::stopWaiting));
+        }
         return watch;
+    }
+
+    /**
+     * Lets proxies start without the input, while its query continues. The input fails instead of becoming empty, so a
+     * proxy that has reconnected keeps its endpoints.
+     */
+    private void stopWaiting() {
+        if (!closed && latest == null) {
+            latest = Result.failed("failed to read the " + key.describe() + ": no response within "
+                    + REMOTE_DEADLINE.toSeconds() + "s");
+            sink.accept(latest);
+        }
     }
 
     private void send() {

@@ -1,0 +1,62 @@
+package dev.praetor.mesh.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
+import dev.praetor.envoy.input.Input;
+import dev.praetor.mesh.graph.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class InputWatchTest {
+
+    private final ManualClock clock = new ManualClock();
+    private final ManualTimers timers = new ManualTimers(clock);
+    private final PendingReply<String> response = new PendingReply<>();
+    private final List<Result<String>> results = new ArrayList<>();
+
+    private void start(int patience) throws Exception {
+        SharedTokens tokens =
+                new SharedTokens(Grants.UNLIMITED.resolve("").await().audience(), Grants.UNLIMITED);
+        InputWatch.start(
+                new Input.Instances("api", "dc2", ""),
+                new InputQuery<String, String>(_ -> response, null, Result::of, patience),
+                results::add,
+                new InputWatch.Context(Runnable::run, tokens, clock, timers, new Random(1)));
+    }
+
+    @Test
+    void aSilentRemoteInputFailsAtItsDeadlineAndStillTakesALateResponse() throws Exception {
+        start(InputQueries.NO_PATIENCE);
+        timers.advance(InputWatch.REMOTE_DEADLINE.minusNanos(1));
+        assertThat(results).isEmpty();
+        timers.advance(Duration.ofNanos(1));
+        assertThat(results)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Result.Unavailable.class,
+                        failed -> assertThat(failed.reason().waiting()).isFalse());
+        response.succeed("late");
+        assertThat(results.getLast()).isEqualTo(Result.of("late"));
+    }
+
+    @Test
+    void theDeadlineLeavesALoadedInputAlone() throws Exception {
+        start(InputQueries.NO_PATIENCE);
+        response.succeed("loaded");
+        timers.advance(InputWatch.REMOTE_DEADLINE);
+        assertThat(results).containsExactly(Result.of("loaded"));
+    }
+
+    @Test
+    void aSlowLocalInputKeepsLoading() throws Exception {
+        start(InputQueries.SOME_PATIENCE);
+        timers.advance(Duration.ofMinutes(1));
+        assertThat(results).isEmpty();
+    }
+}
