@@ -113,7 +113,7 @@ public final class ServerNode implements AutoCloseable {
         Services services = new Services();
         routing = new RequestRouting(settings, tools, extensions, writes, services, watches.applied());
         origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
-        CallHandler localCalls = new RpcCalls(services, routing, origins);
+        CallHandler localCalls = new RpcCalls(settings.datacenter(), services, routing, origins);
         calls = relay == null ? localCalls : relay.calls(localCalls);
         snapshots = routing.createSnapshotService(watches.metaSource());
         admission = routing.createStreamAdmission();

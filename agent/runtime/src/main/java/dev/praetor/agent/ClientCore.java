@@ -7,6 +7,7 @@ import dev.praetor.agent.cluster.HeartbeatPool;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.agent.limit.RateLimit;
+import dev.praetor.agent.limit.RemoteCallLimit;
 import dev.praetor.agent.limit.ThrottledRouter;
 import dev.praetor.agent.stream.ClientReads;
 import dev.praetor.agent.stream.ConsulPeering;
@@ -120,7 +121,10 @@ record ClientCore(
                 times,
                 timers);
         Router router = new ThrottledRouter(
-                peering, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, time.clock());
+                new RemoteCallLimit(peering, datacenter),
+                RateLimit.following(agent::current, RateLimit::ofRpcs),
+                agent.metrics,
+                time.clock());
         RemoteTokenResolver tokens = new RemoteTokenResolver(
                 config.remoteAcls(),
                 new AclCalls(held.untilOutage(health, time.clock()), datacenter, datacenter, agent.blocking),

@@ -54,6 +54,11 @@ public final class PendingReply<T> implements Reply<T> {
         }
     }
 
+    /** Returns whether the outcome is known. */
+    public synchronized boolean isCompleted() {
+        return outcome != null;
+    }
+
     @Override
     public void whenDone(Consumer<Outcome<T>> next) {
         Outcome<T> completed;

@@ -5,6 +5,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -71,7 +72,7 @@ public interface Reply<T> {
      * Continues with the function's reply if this one fails. An exception from the function fails the result, and
      * canceling the result also cancels the function's reply.
      *
-     * <p>Unlike the other operators, this one registers this reply's consumer immediately. Callers rely on that to run
+     * <p>Unlike most operators, this one registers this reply's consumer immediately. Callers rely on that to run
      * several requests in parallel, and to clean up after a failure even if the result has no consumer.
      */
     default Reply<T> otherwise(Function<? super Throwable, Reply<T>> function) {
@@ -88,6 +89,28 @@ public interface Reply<T> {
     /** Passes the outcome to an observer just before the consumer gets it. The observer must not throw. */
     default Reply<T> peek(Consumer<Outcome<T>> observer) {
         return new PeekedReply<>(this, observer);
+    }
+
+    /**
+     * Runs a cleanup exactly once, when this reply completes or is canceled. Like {@link #otherwise}, it registers this
+     * reply's consumer immediately. The cleanup must not throw.
+     */
+    default Reply<T> whenEnded(Runnable cleanup) {
+        AtomicBoolean ended = new AtomicBoolean();
+        Runnable once = () -> {
+            if (!ended.getAndSet(true)) {
+                cleanup.run();
+            }
+        };
+        PendingReply<T> result = new PendingReply<>(() -> {
+            cancel();
+            once.run();
+        });
+        whenDone(outcome -> {
+            once.run();
+            result.complete(outcome);
+        });
+        return result;
     }
 
     /** Continues with the function's reply if this one succeeds. An exception from the function fails the result. */

@@ -22,7 +22,8 @@ class ReplyContractTest {
         PEEK,
         THEN,
         OTHERWISE,
-        DEFER
+        DEFER,
+        WHENENDED
     }
 
     private final RuntimeException failure = new IllegalStateException("failed");
@@ -36,6 +37,7 @@ class ReplyContractTest {
         return switch (operator) {
             case MAP -> source.map(value -> value);
             case PEEK -> source.peek(_ -> {});
+            case WHENENDED -> source.whenEnded(() -> {});
             case THEN -> source.then(Reply::of);
             case OTHERWISE -> source.otherwise(Reply::failed);
             case DEFER -> Reply.defer(() -> source);
@@ -48,7 +50,7 @@ class ReplyContractTest {
             case THEN -> source.then(_ -> function.get());
             case OTHERWISE -> source.otherwise(_ -> function.get());
             case DEFER -> Reply.defer(function);
-            case PEEK -> throw new IllegalArgumentException("an observer neither throws nor continues");
+            case PEEK, WHENENDED -> throw new IllegalArgumentException("an observer neither throws nor continues");
         };
     }
 
@@ -103,7 +105,9 @@ class ReplyContractTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "PEEK", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"PEEK", "WHENENDED"},
+            mode = EnumSource.Mode.EXCLUDE)
     void failsIfItsFunctionThrows(Operator operator) {
         runFunction(operator, continuing(operator, () -> {
             throw failure;

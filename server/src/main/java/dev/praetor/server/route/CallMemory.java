@@ -1,13 +1,14 @@
 package dev.praetor.server.route;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
-import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.DestinationSlots;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.filter.FilterSize;
 import dev.praetor.model.request.QueryOptions;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,19 @@ final class CallMemory {
      */
     private static final int SMALL = 32 * 1024;
 
+    /** The estimated size of a forwarded call's stream and callbacks. */
+    private static final int FORWARDING_BYTES = 1024;
+
+    /** Consul agents match the start of an error to decide to retry. */
+    private static final String RETRY = "rate limit exceeded, try again later or against a different server: ";
+
     private final HeapPool budget;
+    private final DestinationSlots forwarded;
 
     CallMemory(long limit) {
         this.budget = HeapPool.of(HeapShare.RPC_CALLS, limit);
+        // A quarter stays free for local calls, however many datacenters are silent.
+        this.forwarded = new DestinationSlots(limit - limit / 4);
     }
 
     /**
@@ -37,34 +47,35 @@ final class CallMemory {
      * @throws MemoryLimitException if the limit would be exceeded
      */
     <R> Reply<R> run(long decoded, @Nullable QueryOptions options, Supplier<Reply<R>> call) {
-        long bytes = decoded + (options == null ? 0 : FilterSize.of(options.filter()));
-        if (bytes < SMALL && (options == null || options.minQueryIndex() == 0)) {
+        long bytes = size(decoded, options);
+        if (bytes < SMALL && !isBlocking(options)) {
             return call.get();
         }
         if (!(bytes < SMALL ? budget.tryReserve(bytes, bytes) : budget.tryReserve(bytes))) {
-            // Consul agents match the start of this message to decide to retry.
-            throw MemoryLimitException.exhausted("rate limit exceeded, try again later or against a different server: "
-                    + "requests in progress use the limit of " + budget.describeLimit());
+            throw MemoryLimitException.exhausted(
+                    RETRY + "requests in progress use the limit of " + budget.describeLimit());
         }
-        AtomicLong held = new AtomicLong(bytes);
-        Runnable release = () -> budget.release(held.getAndSet(0));
-        Reply<R> running = start(call);
-        PendingReply<R> reply = new PendingReply<>(() -> {
-            running.cancel();
-            release.run();
-        });
-        running.whenDone(outcome -> {
-            release.run();
-            reply.complete(outcome);
-        });
-        return reply;
+        return Reply.defer(call).whenEnded(() -> budget.release(bytes));
     }
 
-    private static <R> Reply<R> start(Supplier<Reply<R>> call) {
-        try {
-            return call.get();
-        } catch (RuntimeException failure) {
-            return Reply.failed(failure);
-        }
+    /**
+     * Like {@link #run}, for a call to another datacenter. That call may wait for long even if it is small and does not
+     * block, so it always counts against the datacenter's share. Blocking queries have a share of their own.
+     */
+    <R> Reply<R> forward(String datacenter, long decoded, @Nullable QueryOptions options, Supplier<Reply<R>> call) {
+        return forwarded.run(
+                List.of(datacenter, isBlocking(options)),
+                size(decoded, options) + FORWARDING_BYTES,
+                () -> run(decoded, options, call),
+                () -> MemoryLimitException.exhausted(
+                        RETRY + "too many requests are waiting for datacenter " + GoQuote.quote(datacenter)));
+    }
+
+    private static long size(long decoded, @Nullable QueryOptions options) {
+        return decoded + (options == null ? 0 : FilterSize.of(options.filter()));
+    }
+
+    private static boolean isBlocking(@Nullable QueryOptions options) {
+        return options != null && options.minQueryIndex() != 0;
     }
 }

@@ -5,6 +5,7 @@ import dev.praetor.base.memory.MemoryLimitException;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.history.WriteOrigin;
 import dev.praetor.model.request.CatalogResponse;
+import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.Ticket;
 import dev.praetor.model.wire.DecodeBudget;
 import dev.praetor.model.wire.MsgpackException;
@@ -19,6 +20,7 @@ import dev.praetor.rpc.CallOrigin;
 import dev.praetor.rpc.RejectedCallException;
 import dev.praetor.server.dispatch.Services;
 import java.net.InetAddress;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RpcCalls implements CallHandler {
 
+    private final String datacenter;
     private final Services services;
     private final Router router;
     private final WriteOrigins origins;
     private final CallMemory memory = new CallMemory(HeapShare.RPC_CALLS.bytes());
 
-    public RpcCalls(Services services, Router router, WriteOrigins origins) {
+    public RpcCalls(String datacenter, Services services, Router router, WriteOrigins origins) {
+        this.datacenter = datacenter;
         this.services = services;
         this.router = router;
         this.origins = origins;
@@ -71,9 +75,13 @@ public final class RpcCalls implements CallHandler {
                         : WriteOrigin.UNKNOWN,
                 origin.certifiedNode(),
                 ticket);
-        return memory.run(
-                        budget.spent(), method.routing().optionsOf(request), () -> router.call(method, request, caller))
-                .map(response -> response.writeIndex() != 0 && (ticket != null || IndexEnvelope.isRequestedBy(request))
+        QueryOptions options = method.routing().optionsOf(request);
+        Supplier<Reply<RpcResponse<R>>> call = () -> router.call(method, request, caller);
+        Reply<RpcResponse<R>> reply = method.routing().targets(datacenter, request)
+                ? memory.run(budget.spent(), options, call)
+                : memory.forward(method.routing().datacenter().apply(request), budget.spent(), options, call);
+        return reply.map(
+                response -> response.writeIndex() != 0 && (ticket != null || IndexEnvelope.isRequestedBy(request))
                         ? IndexEnvelope.wrap(response.writeIndex(), encode(method, response))
                         : encode(method, response));
     }

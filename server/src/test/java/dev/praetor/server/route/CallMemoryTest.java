@@ -71,4 +71,20 @@ class CallMemoryTest {
         park(100_000, new PendingReply<>());
         assertThatThrownBy(() -> park(4_000, new PendingReply<>())).isInstanceOf(MemoryLimitException.class);
     }
+
+    @Test
+    void silentDatacentersLeaveRoomForOtherCalls() throws Exception {
+        for (int query = 0; query < 100; query++) {
+            memory.forward("dc2", 2_000, BLOCKING, PendingReply::new);
+            memory.forward("dc3", 2_000, null, PendingReply::new);
+        }
+        assertThatThrownBy(() ->
+                        memory.forward("dc3", 2_000, null, () -> Reply.of("ok")).await())
+                .hasMessageEndingWith("too many requests are waiting for datacenter \"dc3\"");
+        assertThat(memory.forward("dc2", 2_000, null, () -> Reply.of("ok")).await())
+                .isEqualTo("ok");
+        assertThat(memory.forward("dc4", 2_000, BLOCKING, () -> Reply.of("ok")).await())
+                .isEqualTo("ok");
+        assertThat(park(50_000, Reply.of("ok")).await()).isEqualTo("ok");
+    }
 }

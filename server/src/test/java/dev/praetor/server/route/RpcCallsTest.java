@@ -37,6 +37,7 @@ class RpcCallsTest {
 
     private byte[] call() {
         RpcCalls calls = new RpcCalls(
+                "dc1",
                 new Services().add(CatalogMethods.LIST_SERVICES, (request, caller) -> response()),
                 new Router() {
                     @Override

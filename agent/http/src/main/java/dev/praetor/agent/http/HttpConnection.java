@@ -125,6 +125,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Reque
                 channel.close();
                 return;
             }
+            // A local write always finishes, because its client may never have meant to read the response.
+            if (running != null
+                    && (running.head().method().equals("GET")
+                            || running.parameters().has("dc"))) {
+                server.halfClosed().add(channel);
+            }
             process();
             sender.flush();
         }

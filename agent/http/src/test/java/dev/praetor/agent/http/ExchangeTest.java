@@ -240,6 +240,26 @@ class ExchangeTest {
     }
 
     @Test
+    void cancelsAllButTheNewestRequestsWhoseClientsHaveClosed() throws IOException {
+        int abandoned = HalfClosedConnections.MAX_WAITING + 3;
+        for (int i = 0; i < abandoned; i++) {
+            try (RawClient client = server.connect()) {
+                client.send(i % 2 == 0 ? get("/v1/wait") : put("/v1/wait?dc=dc2", "x"));
+            }
+        }
+        awaitParked(abandoned);
+        await().until(() -> server.cancelled.get() == 3);
+        try (RawClient client = server.connect()) {
+            client.send(get("/v1/wait")).shutdownOutput();
+            await().until(() -> server.cancelled.get() == 4);
+            for (int i = 0; i <= abandoned; i++) {
+                nextParked().succeed(Responses.TRUE);
+            }
+            assertThat(client.readAll()).endsWith("true");
+        }
+    }
+
+    @Test
     void finishesAWriteAfterAHalfClose() throws IOException {
         try (RawClient client = server.connect()) {
             client.send(put("/v1/wait", "x")).shutdownOutput();

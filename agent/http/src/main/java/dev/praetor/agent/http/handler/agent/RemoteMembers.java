@@ -1,6 +1,6 @@
 package dev.praetor.agent.http.handler.agent;
 
-import dev.praetor.agent.http.TimeLimit;
+import dev.praetor.agent.limit.TimeLimit;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
