@@ -36,7 +36,8 @@ final class DnsPort {
     static DnsServer install(AgentContext agent, DnsSettings initial, AgentCache cache) {
         String node = agent.config.node().name();
         Router router = agent.metered(new DeferredCore(agent.core)::callForDns);
-        DnsServer server = new DnsServer(initial, router, agent.tokens::ofDns, cache, agent.metrics, node, agent.clock);
+        DnsServer server = new DnsServer(
+                initial, router, agent.tokens::ofDns, cache, agent.metrics, node, agent.clock, agent.timers);
         DnsPort port = new DnsPort(server);
         agent.lifecycle.onStart(Start.LISTEN, () -> port.open(agent.config.network()));
         agent.lifecycle.onValidatedReload(changed -> {

@@ -14,6 +14,9 @@ import dev.praetor.agent.dns.message.RecordTypes;
  */
 public record Limits(int bytes, int answers, int addressLimit, boolean uncompressed) {
 
+    /** The largest UDP payload over IPv4. A client may advertise more. */
+    private static final int MAX_DATAGRAM = 65507;
+
     private static final int UDP = 512;
     private static final int MAX_OVER_UDP = 8;
     private static final int TCP = 65535;
@@ -28,7 +31,7 @@ public record Limits(int bytes, int answers, int addressLimit, boolean uncompres
             return new Limits(TCP, type == RecordTypes.SRV ? MAX_TARGETS_OVER_TCP : MAX_OVER_TCP, maxAddresses, false);
         }
         Query.Edns edns = query.edns();
-        int bytes = edns == null ? UDP : Math.max(UDP, edns.udpSize());
+        int bytes = edns == null ? UDP : Math.clamp(edns.udpSize(), UDP, MAX_DATAGRAM);
         boolean small = bytes == UDP;
         boolean counted = small && !ReverseAnswers.isReverse(query.question().name());
         int answers = counted ? Math.min(MAX_OVER_UDP, settings.udpAnswerLimit()) : Integer.MAX_VALUE;

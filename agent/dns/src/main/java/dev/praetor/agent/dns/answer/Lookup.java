@@ -33,6 +33,11 @@ public sealed interface Lookup {
             this(name, tag, datacenter, connect, canonical, "");
         }
 
+        /** Returns whether the name is {@code _tcp.service}, the parent of the RFC 2782 names. */
+        public boolean isProtocolLabel() {
+            return name.equals("_tcp") && tag.isEmpty() && !connect && gatewayKind.isEmpty();
+        }
+
         /** Selects a named port. The response is not cached, because a client can query any number of port names. */
         Service withPort(String portName) {
             return new Service(name, tag, datacenter, connect, false, gatewayKind, peer, portName);

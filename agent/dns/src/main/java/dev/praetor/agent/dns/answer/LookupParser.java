@@ -71,7 +71,8 @@ public final class LookupParser {
                 && !isPeer(locality)) {
             return emptyNonTerminal(locality.subList(1, locality.size()));
         }
-        String datacenter = locality.equals(List.of("dc")) || isPeer(locality) ? localDatacenter : datacenter(locality);
+        boolean local = locality.equals(List.of("dc")) || locality.equals(List.of("peer")) || isPeer(locality);
+        String datacenter = local ? localDatacenter : datacenter(locality);
         return datacenter == null ? NOT_FOUND : new Lookup.EmptyNonTerminal(datacenter);
     }
 

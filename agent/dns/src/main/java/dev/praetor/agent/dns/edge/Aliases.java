@@ -6,7 +6,10 @@ import dev.praetor.agent.dns.message.DnsQuestion;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.UnwritableException;
+import dev.praetor.agent.limit.TimeLimit;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -25,12 +28,17 @@ final class Aliases {
     /** The maximum number of host names resolved per response, since each may need an upstream query. */
     private static final int MAX_ALIASES = 16;
 
+    /** How long a response waits for records that the client can also look up itself. */
+    static final Duration OPTIONAL_DEADLINE = Duration.ofSeconds(4);
+
     private final Resolver resolver;
     private final Recursors recursors;
+    private final Timers timers;
 
-    Aliases(Resolver resolver, Recursors recursors) {
+    Aliases(Resolver resolver, Recursors recursors, Timers timers) {
         this.resolver = resolver;
         this.recursors = recursors;
+        this.timers = timers;
     }
 
     /** Returns whether a response depends on more than the catalog data it was built from. */
@@ -52,34 +60,42 @@ final class Aliases {
         } catch (UnwritableException e) {
             return Reply.failed(e);
         }
-        return complete(draft, question, 0, depth);
-    }
-
-    private Reply<Draft> complete(Draft draft, DnsQuestion question, int next, int depth) {
-        if (next >= Math.min(draft.aliases().size(), MAX_ALIASES)) {
-            return Reply.of(draft);
-        }
-        if (depth >= MAX_DEPTH) {
+        if (depth >= MAX_DEPTH && !draft.aliases().isEmpty()) {
             log.atError()
                     .addKeyValue("name", question.name().toString())
                     .log("Infinite recursion detected for name, won't perform any CNAME resolution.");
             return Reply.of(draft);
         }
-        Draft.Alias alias = draft.aliases().get(next);
-        return records(alias, question, depth).then(found -> {
-            add(found, alias, question.type());
-            return complete(draft, question, next + 1, depth);
-        });
+        // The lookups run in parallel, so that a silent destination delays the response only once.
+        Reply<Draft> result = Reply.of(draft);
+        for (Draft.Alias alias :
+                draft.aliases().subList(0, Math.min(draft.aliases().size(), MAX_ALIASES))) {
+            Reply<List<ResourceRecord>> records = records(alias, question, depth);
+            result = result.then(_ -> records)
+                    .map(found -> {
+                        add(found, alias, question.type());
+                        return draft;
+                    })
+                    .whenEnded(records::cancel);
+        }
+        return result;
     }
 
     private Reply<List<ResourceRecord>> records(Draft.Alias alias, DnsQuestion question, int depth) {
         DnsName domain = resolver.domainOf(alias.name());
         if (domain == null) {
             // Query AAAA records for AAAA queries and A records otherwise. Consul always queries A records.
-            return recursors.records(
-                    alias.name(), question.type() == RecordTypes.AAAA ? RecordTypes.AAAA : RecordTypes.A);
+            return optional(recursors.records(
+                    alias.name(), question.type() == RecordTypes.AAAA ? RecordTypes.AAAA : RecordTypes.A));
         }
-        return resolver.draft(alias.name(), domain, depth + 1).map(Draft::answers);
+        Reply<List<ResourceRecord>> records =
+                resolver.draft(alias.name(), domain, depth + 1).map(Draft::answers);
+        return question.type() == RecordTypes.SRV ? optional(records) : records;
+    }
+
+    private Reply<List<ResourceRecord>> optional(Reply<List<ResourceRecord>> records) {
+        return TimeLimit.within(timers, OPTIONAL_DEADLINE, records)
+                .otherwise(cause -> cause instanceof UnwritableException ? Reply.failed(cause) : Reply.of(List.of()));
     }
 
     private static void add(List<ResourceRecord> found, Draft.Alias alias, int requested) {

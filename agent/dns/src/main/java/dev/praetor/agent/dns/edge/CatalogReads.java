@@ -14,7 +14,6 @@ import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.IndexedServiceNodes;
-import dev.praetor.model.catalog.IndexedServices;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.mesh.ServiceVirtualIp;
@@ -60,6 +59,7 @@ final class CatalogReads {
     private final String nodeName;
     private final Router router;
     private final AgentCache cache;
+    private final QuerySlots slots;
     private final Sample staleQueries;
     private final Supplier<String> token;
     private volatile QueryOptions options;
@@ -76,12 +76,14 @@ final class CatalogReads {
             Router router,
             Supplier<String> token,
             AgentCache cache,
+            QuerySlots slots,
             Sample staleQueries) {
         this.settings = settings;
         this.nodeName = nodeName;
         this.router = router;
         this.token = token;
         this.cache = cache;
+        this.slots = slots;
         this.staleQueries = staleQueries;
         options = new QueryOptionsBuilder()
                 .token(token.get())
@@ -97,6 +99,7 @@ final class CatalogReads {
     Reply<RpcResponse<IndexedCheckServiceNodes>> service(Lookup.Service lookup) {
         boolean tagged = !lookup.tag().isEmpty();
         return read(
+                        lookup.datacenter(),
                         HealthMethods.SERVICE_NODES,
                         queryOptions -> new ServiceSpecificRequestBuilder()
                                 .datacenter(lookup.datacenter())
@@ -145,6 +148,7 @@ final class CatalogReads {
     /** Looks up a node by name or ID. */
     Reply<RpcResponse<IndexedNodeServices>> node(Lookup.Node lookup) {
         return read(
+                        lookup.datacenter(),
                         CatalogMethods.NODE_SERVICES,
                         queryOptions -> new NodeSpecificRequest(
                                 lookup.datacenter(), lookup.nameOrId(), lookup.peer(), false, queryOptions),
@@ -179,17 +183,19 @@ final class CatalogReads {
                 new QuerySource(settings.datacenter(), "", nodeName, "", false, ""),
                 queryOptions);
         QueryOptions options = options();
-        Reply<RpcResponse<PreparedQueryExecuteResponse>> reply = options.useCache()
-                ? cache.read(
-                                new CacheRequest<>(
-                                        QueryMethods.EXECUTE,
-                                        request,
-                                        _ -> 0,
-                                        CacheRequest.Kind.SIMPLE,
-                                        options.token()),
-                                options)
-                        .map(Cached::response)
-                : read(QueryMethods.EXECUTE, request, PreparedQueryExecuteResponse::meta);
+        Reply<RpcResponse<PreparedQueryExecuteResponse>> reply = slots.execute(
+                lookup,
+                () -> options.useCache()
+                        ? cache.read(
+                                        new CacheRequest<>(
+                                                QueryMethods.EXECUTE,
+                                                request,
+                                                _ -> 0,
+                                                CacheRequest.Kind.SIMPLE,
+                                                options.token()),
+                                        options)
+                                .map(Cached::response)
+                        : fetch(QueryMethods.EXECUTE, request, PreparedQueryExecuteResponse::meta));
         return reply.map(answer -> usesLanAddresses(answer.value().datacenter())
                 ? answer
                 : new RpcResponse<>(
@@ -208,41 +214,40 @@ final class CatalogReads {
                 .peerName(lookup.peer())
                 .options(options())
                 .build();
-        return router.call(SidecarMethods.VIRTUAL_IP_FOR_SERVICE, request, Caller.SELF)
+        return slots.read(
+                        settings.datacenter(),
+                        () -> router.call(SidecarMethods.VIRTUAL_IP_FOR_SERVICE, request, Caller.SELF))
                 .map(RpcResponse::value)
                 .otherwise(cause -> UnsupportedMethods.isCause(cause) ? Reply.of("") : Reply.failed(cause));
     }
 
     /** Lists all known datacenters. */
     Reply<List<String>> datacenters() {
-        return router.call(CatalogMethods.LIST_DATACENTERS, new DatacentersRequest(options()), Caller.SELF)
+        return slots.read(
+                        settings.datacenter(),
+                        () -> router.call(
+                                CatalogMethods.LIST_DATACENTERS, new DatacentersRequest(options()), Caller.SELF))
                 .map(RpcResponse::value);
     }
 
-    /** Lists the nodes in a datacenter. */
-    Reply<RpcResponse<IndexedNodes>> nodes(String datacenter) {
+    /** Lists the local datacenter's nodes that match a filter expression. */
+    Reply<RpcResponse<IndexedNodes>> nodes(String filter) {
         return read(
+                settings.datacenter(),
                 CatalogMethods.LIST_NODES,
-                queryOptions -> datacenterRequest(datacenter, queryOptions),
+                queryOptions -> new DCSpecificRequest(
+                        settings.datacenter(),
+                        null,
+                        new QuerySource(settings.datacenter(), "", "", "", false, ""),
+                        "",
+                        QueryOptionsBuilder.from(queryOptions).filter(filter).build()),
                 IndexedNodes::meta);
-    }
-
-    /** Lists the services in a datacenter, with their tags. */
-    Reply<RpcResponse<IndexedServices>> services(String datacenter) {
-        return read(
-                CatalogMethods.LIST_SERVICES,
-                queryOptions -> datacenterRequest(datacenter, queryOptions),
-                IndexedServices::meta);
-    }
-
-    private DCSpecificRequest datacenterRequest(String datacenter, QueryOptions queryOptions) {
-        return new DCSpecificRequest(
-                datacenter, null, new QuerySource(settings.datacenter(), "", "", "", false, ""), "", queryOptions);
     }
 
     /** Lists the instances that have the given service address. */
     Reply<RpcResponse<IndexedServiceNodes>> servicesAt(String address) {
         return read(
+                settings.datacenter(),
                 CatalogMethods.SERVICE_NODES,
                 queryOptions -> new ServiceSpecificRequestBuilder()
                         .datacenter(settings.datacenter())
@@ -264,6 +269,11 @@ final class CatalogReads {
     }
 
     private <Q, R> Reply<RpcResponse<R>> read(
+            String datacenter, Method<Q, R> method, Function<QueryOptions, Q> request, Function<R, QueryMeta> meta) {
+        return slots.read(datacenter, () -> fetch(method, request, meta));
+    }
+
+    private <Q, R> Reply<RpcResponse<R>> fetch(
             Method<Q, R> method, Function<QueryOptions, Q> request, Function<R, QueryMeta> meta) {
         QueryOptions options = options();
         if (options.useCache()) {

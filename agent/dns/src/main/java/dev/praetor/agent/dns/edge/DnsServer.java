@@ -5,6 +5,7 @@ import dev.praetor.agent.cache.AgentCache;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.Timers;
 import dev.praetor.protocol.Router;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
@@ -25,7 +26,9 @@ public final class DnsServer implements AutoCloseable {
     private final Router router;
     private final Supplier<String> token;
     private final AgentCache cache;
+    private final Timers timers;
     private final DnsTelemetry telemetry;
+    private final QuerySlots slots = new QuerySlots();
     private final DnsListener listener = new DnsListener();
     private final Upstream upstream = listener.upstream();
     private final SecureRandom random = new SecureRandom();
@@ -48,11 +51,13 @@ public final class DnsServer implements AutoCloseable {
             AgentCache cache,
             Metrics metrics,
             String nodeName,
-            Clock clock) {
+            Clock clock,
+            Timers timers) {
         this.nodeName = nodeName;
         this.router = router;
         this.token = token;
         this.cache = cache;
+        this.timers = timers;
         telemetry = new DnsTelemetry(metrics, nodeName);
         configure(settings);
         listener.respondWith(
@@ -66,12 +71,13 @@ public final class DnsServer implements AutoCloseable {
     public synchronized void configure(DnsSettings settings) {
         generation++;
         int current = generation;
-        Recursors recursors = new Recursors(settings, upstream, random);
+        Recursors recursors = new Recursors(settings, upstream, slots, random);
         Function<Supplier<String>, Resolver> source = with -> new Resolver(
                 current,
                 settings,
-                new CatalogReads(settings, nodeName, router, with, cache, telemetry.staleQueries()),
+                new CatalogReads(settings, nodeName, router, with, cache, slots, telemetry.staleQueries()),
                 recursors,
+                timers,
                 random);
         resolvers = source;
         resolver = source.apply(token);

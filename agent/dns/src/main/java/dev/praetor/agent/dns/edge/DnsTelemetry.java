@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentMap;
 /**
  * DNS metrics (metrics.md section 2). Times {@code dns.query} by type, {@code dns.domain_query} and
  * {@code dns.ptr_query}, and counts stale responses. The Praetor-only counter {@code dns.dropped} counts queries that
- * were dropped instead of answered late. Thread-safe.
+ * got no slot or missed their deadline. Thread-safe.
  */
 final class DnsTelemetry {
 

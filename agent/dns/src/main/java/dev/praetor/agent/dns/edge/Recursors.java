@@ -10,8 +10,6 @@ import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResourceRecord;
 import dev.praetor.agent.dns.message.ResponseCodes;
 import dev.praetor.agent.dns.message.ResponseReader;
-import dev.praetor.base.reply.Outcome;
-import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,33 +17,30 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Forwards queries for other domains to the recursors, one at a time (semantics.md 10.10). A recursor is skipped if it
- * times out or returns anything but NOERROR or NXDOMAIN. Thread-safe.
+ * has no free slot, times out or returns anything but NOERROR or NXDOMAIN. Thread-safe.
  */
 final class Recursors {
 
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
-    /** The limit on concurrent upstream queries. Further queries fail immediately. */
-    private static final int MAX_IN_FLIGHT = 2048;
-
     private final DnsSettings settings;
     private final Upstream upstream;
     private final RandomGenerator random;
-    private final AtomicInteger inFlight = new AtomicInteger();
+    private final QuerySlots slots;
 
     /**
      * @param random generates query IDs; must be thread-safe and unpredictable
      */
-    Recursors(DnsSettings settings, Upstream upstream, RandomGenerator random) {
+    Recursors(DnsSettings settings, Upstream upstream, QuerySlots slots, RandomGenerator random) {
         this.settings = settings;
         this.upstream = upstream;
+        this.slots = slots;
         this.random = random;
     }
 
@@ -68,32 +63,22 @@ final class Recursors {
         return Resolved.encode(question, () -> Draft.nonAuthoritative(responseCode), settings.compress());
     }
 
-    /** Resolves a host name. Returns no records if there are no recursors or all fail. */
+    /** Resolves a host name. Returns no records if there are no recursors, and fails if they all do. */
     Reply<List<ResourceRecord>> records(DnsName name, int type) {
         if (!isConfigured()) {
             return Reply.of(List.of());
         }
         DnsQuestion question = new DnsQuestion(name, type, RecordTypes.CLASS_IN);
         return query(new Query(0, Flags.RECURSION_DESIRED, question, null), false)
-                .map(ResponseReader::answers)
-                .otherwise(_ -> Reply.of(List.of()));
+                .map(ResponseReader::answers);
     }
 
     private Reply<byte[]> query(Query query, boolean tcp) {
-        if (inFlight.incrementAndGet() > MAX_IN_FLIGHT) {
-            inFlight.decrementAndGet();
-            return Reply.failed(new IOException("too many concurrent recursive queries"));
-        }
         List<InetSocketAddress> servers = new ArrayList<>(settings.recursion().servers());
         if (settings.recursion().random()) {
             Collections.shuffle(servers, Random.from(random));
         }
-        PendingReply<byte[]> reply = new PendingReply<>();
-        query(query, tcp, servers, 0).whenDone(outcome -> {
-            inFlight.decrementAndGet();
-            reply.complete(outcome);
-        });
-        return reply;
+        return query(query, tcp, servers, 0);
     }
 
     private Reply<byte[]> query(Query query, boolean tcp, List<InetSocketAddress> servers, int next) {
@@ -106,21 +91,20 @@ final class Recursors {
         InetSocketAddress server = servers.get(next);
         int id = random.nextInt(0x10000);
         byte[] message = UpstreamMessages.query(query, id);
-        PendingReply<byte[]> reply = new PendingReply<>();
-        upstream.query(server, message, tcp, settings.recursion().timeout(), query.question(), id)
-                .whenDone(outcome -> {
-                    if (outcome instanceof Outcome.Success<byte[]>(byte[] response)
-                            && isUsable(response, id, query.question())) {
-                        reply.succeed(response);
-                        return;
-                    }
+        return slots.recurse(
+                        server,
+                        () -> upstream.query(
+                                server, message, tcp, settings.recursion().timeout(), query.question(), id))
+                .<byte[]>then(response -> isUsable(response, id, query.question())
+                        ? Reply.of(response)
+                        : Reply.failed(new IOException("error response")))
+                .otherwise(_ -> {
                     log.atDebug()
                             .addKeyValue("question", query.question().name().toString())
                             .addKeyValue("recursor", server.toString())
                             .log("recursor did not answer the question");
-                    query(query, tcp, servers, next + 1).whenDone(reply::complete);
+                    return query(query, tcp, servers, next + 1);
                 });
-        return reply;
     }
 
     private static boolean isUsable(byte[] response, int id, DnsQuestion question) {

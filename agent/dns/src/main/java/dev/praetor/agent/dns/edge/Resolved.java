@@ -3,6 +3,7 @@ package dev.praetor.agent.dns.edge;
 import dev.praetor.agent.dns.answer.Draft;
 import dev.praetor.agent.dns.answer.Template;
 import dev.praetor.agent.dns.message.DnsQuestion;
+import dev.praetor.agent.dns.message.ResponseReader;
 import dev.praetor.agent.dns.message.UnwritableException;
 import dev.praetor.base.reply.Reply;
 
@@ -16,6 +17,11 @@ sealed interface Resolved {
         } catch (UnwritableException e) {
             return Reply.failed(e);
         }
+    }
+
+    /** Returns whether this is a recursor's response with answers, or a truncated one that may have some. */
+    default boolean relaysAnswers() {
+        return this instanceof Relayed(byte[] message) && ResponseReader.isPositive(message);
     }
 
     /**

@@ -18,7 +18,10 @@ import dev.praetor.agent.dns.message.Query;
 import dev.praetor.agent.dns.message.RecordTypes;
 import dev.praetor.agent.dns.message.ResponseCodes;
 import dev.praetor.agent.dns.message.UnwritableException;
+import dev.praetor.agent.limit.TimeLimit;
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServices;
@@ -28,8 +31,9 @@ import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.RpcResponse;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +50,18 @@ final class Resolver {
     /** Marks a response that cannot be cached, because it depends on other names. */
     private static final byte[] UNCACHEABLE = {1};
 
+    /** Resolvers retry after this time and discard the response to the first query. */
+    static final Duration DEADLINE = Duration.ofSeconds(5);
+
+    /** How long a reverse lookup waits for the catalog if it must leave time for a recursor. */
+    static final Duration REVERSE_DEADLINE = Duration.ofSeconds(2);
+
     private final int generation;
     private final DnsSettings settings;
     private final CatalogReads reads;
     private final Aliases aliases;
     private final Recursors recursors;
+    private final Timers timers;
     private final RandomGenerator random;
     private final LookupParser lookups;
     private final Zone zone;
@@ -63,13 +74,20 @@ final class Resolver {
      * @param generation distinguishes responses cached under different settings
      * @param random must be thread-safe
      */
-    Resolver(int generation, DnsSettings settings, CatalogReads reads, Recursors recursors, RandomGenerator random) {
+    Resolver(
+            int generation,
+            DnsSettings settings,
+            CatalogReads reads,
+            Recursors recursors,
+            Timers timers,
+            RandomGenerator random) {
         this.generation = generation;
         this.settings = settings;
         this.reads = reads;
         this.recursors = recursors;
+        this.timers = timers;
         this.random = random;
-        aliases = new Aliases(this, recursors);
+        aliases = new Aliases(this, recursors, timers);
         lookups = new LookupParser(settings.datacenter());
         zone = new Zone(settings);
         services = new ServiceAnswers(settings, zone);
@@ -84,7 +102,7 @@ final class Resolver {
 
     /**
      * Resolves a query. Fails with {@link UnwritableException} if the response cannot be encoded, and with another
-     * error if the catalog cannot be read.
+     * error if the catalog cannot be read in time. Each recursor has its own timeout.
      */
     Reply<Resolved> resolve(Query query, boolean tcp, InetAddress client) {
         DnsQuestion question = query.question();
@@ -92,7 +110,15 @@ final class Resolver {
             return reverse(query, tcp);
         }
         DnsName domain = zone.domainOf(question.name());
-        return domain == null ? recursors.resolve(query, tcp) : resolveLocally(query, domain, client);
+        return domain == null ? recursors.resolve(query, tcp) : within(DEADLINE, resolveLocally(query, domain, client));
+    }
+
+    private <T> Reply<T> within(Duration limit, Reply<T> reply) {
+        return TimeLimit.within(
+                timers,
+                limit,
+                reply,
+                () -> new DroppedException("no response from the servers within " + limit.toSeconds() + "s"));
     }
 
     private Reply<Resolved> resolveLocally(Query query, DnsName domain, InetAddress client) {
@@ -149,10 +175,8 @@ final class Resolver {
         return reads.service(lookup).then(response -> {
             List<CheckServiceNode> serviceNodes = response.value().nodes();
             List<CheckServiceNode> instances = serviceNodes == null ? List.of() : serviceNodes;
-            if (instances.isEmpty() && EmptyNonTerminals.mayExist(lookup)) {
-                return reads.services(lookup.datacenter())
-                        .then(all -> negativeResponse(
-                                question, all.encodings(), () -> EmptyNonTerminals.exist(lookup, all.value())));
+            if (instances.isEmpty() && lookup.isProtocolLabel()) {
+                return uncached(question, () -> zone.noData(question.name()));
             }
             return cached(
                     question,
@@ -202,24 +226,11 @@ final class Resolver {
         return reads.node(lookup).then(response -> {
             NodeServices found = response.value().nodeServices();
             Node node = found == null ? null : found.node();
-            if (node == null && !lookup.peer().isEmpty()) {
-                return uncached(question, () -> zone.nxdomain(question.name()));
-            }
             if (node == null) {
-                return reads.nodes(lookup.datacenter())
-                        .then(all -> negativeResponse(
-                                question, all.encodings(), () -> EmptyNonTerminals.exist(lookup, all.value())));
+                return uncached(question, () -> zone.nxdomain(question.name()));
             }
             return cached(question, response.encodings(), () -> nodes.answer(question, node));
         });
-    }
-
-    /** Answers for a name without records: NODATA if there are names below it, otherwise NXDOMAIN. */
-    private Reply<Resolved> negativeResponse(DnsQuestion question, Encodings encodings, BooleanSupplier namesBelow) {
-        return cached(
-                question,
-                encodings,
-                () -> namesBelow.getAsBoolean() ? zone.noData(question.name()) : zone.nxdomain(question.name()));
     }
 
     private Reply<Resolved> apex(DnsQuestion question, DnsName domain) {
@@ -239,23 +250,35 @@ final class Resolver {
         if (address == null) {
             return noReverseMatch(query, tcp);
         }
-        return reads.nodes(settings.datacenter())
-                .then(response -> {
-                    List<Node> all = response.value().nodes();
-                    Node node = all == null ? null : ReverseAnswers.nodeAt(address, all);
-                    return node == null
-                            ? reverseService(query, tcp, address)
-                            : uncached(question, () -> reverseAnswers.node(question, node));
+        return within(settings.recurses() ? REVERSE_DEADLINE : DEADLINE, findAddress(question, address))
+                .otherwise(cause -> {
+                    if (AclDenial.of(cause) != null) {
+                        return Reply.of(Optional.empty());
+                    }
+                    // The catalog may have the address, so only a recursor's positive response is valid.
+                    return recursors
+                            .resolve(query, tcp)
+                            .then(resolved ->
+                                    resolved.relaysAnswers() ? Reply.of(Optional.of(resolved)) : Reply.failed(cause));
                 })
-                .otherwise(cause -> AclDenial.of(cause) == null ? Reply.failed(cause) : noReverseMatch(query, tcp));
+                .then(found -> found.map(Reply::of).orElseGet(() -> noReverseMatch(query, tcp)));
     }
 
-    private Reply<Resolved> reverseService(Query query, boolean tcp, String address) {
-        return reads.servicesAt(address).then(response -> {
-            List<ServiceNode> found = response.value().serviceNodes();
-            return found == null || found.isEmpty()
-                    ? noReverseMatch(query, tcp)
-                    : uncached(query.question(), () -> reverseAnswers.service(query.question(), found.getFirst()));
+    private Reply<Optional<Resolved>> findAddress(DnsQuestion question, String address) {
+        return reads.nodes(ReverseAnswers.nodeFilter(address)).then(candidates -> {
+            Node node = ReverseAnswers.nodeAt(
+                    address, Lists.orEmpty(candidates.value().nodes()));
+            if (node != null) {
+                return uncached(question, () -> reverseAnswers.node(question, node))
+                        .map(Optional::of);
+            }
+            return reads.servicesAt(address).then(response -> {
+                List<ServiceNode> found = Lists.orEmpty(response.value().serviceNodes());
+                return found.isEmpty()
+                        ? Reply.of(Optional.empty())
+                        : uncached(question, () -> reverseAnswers.service(question, found.getFirst()))
+                                .map(Optional::of);
+            });
         });
     }
 

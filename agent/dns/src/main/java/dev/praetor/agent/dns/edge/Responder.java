@@ -25,19 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the packets of one event loop. A query with a ready response is answered before the next packet is read. A
- * bounded number of other queries may wait; they are dropped once the client would have retried or given up. Owned by
- * its event loop.
+ * Handles the packets of one event loop. A query with a ready response is answered before the next packet is read. The
+ * {@link Resolver} bounds how many others wait, and for how long. Owned by its event loop.
  */
 final class Responder {
 
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
-    /** Resolvers retry after this time and discard the response to the first query. */
-    static final long MAX_DELAY_NANOS = 5_000_000_000L;
-
-    /** The maximum number of pending queries per event loop. */
-    private static final int MAX_WAITING = 4096;
+    private static final long DROP_LOG_INTERVAL_NANOS = 10_000_000_000L;
 
     private final EventLoop loop;
     private final ByteBufAllocator buffers;
@@ -46,7 +41,7 @@ final class Responder {
     private final DnsTelemetry telemetry;
     private final RandomGenerator random;
     private final Assembler assembler;
-    private int waiting;
+    private long nextDropLog;
 
     Responder(
             EventLoop loop,
@@ -62,6 +57,7 @@ final class Responder {
         this.telemetry = telemetry;
         this.random = random;
         assembler = new Assembler(random);
+        nextDropLog = clock.nanoTime();
     }
 
     /**
@@ -93,13 +89,7 @@ final class Responder {
 
     private void resolve(
             Query query, boolean tcp, InetAddress client, Resolver resolver, Consumer<@Nullable ByteBuf> callback) {
-        if (waiting >= MAX_WAITING) {
-            telemetry.dropped();
-            callback.accept(null);
-            return;
-        }
         long started = clock.nanoTime();
-        waiting++;
         resolver.resolve(query, tcp, client).whenDone(outcome -> {
             if (loop.inEventLoop()) {
                 finish(resolver.settings(), query, tcp, started, outcome, callback);
@@ -116,21 +106,12 @@ final class Responder {
             long started,
             Outcome<Resolved> outcome,
             Consumer<@Nullable ByteBuf> callback) {
-        waiting--;
-        long elapsed = clock.nanoTime() - started;
-        telemetry.responded(query.question(), elapsed);
+        telemetry.responded(query.question(), clock.nanoTime() - started);
         switch (outcome) {
-            // Each recursor has its own timeout, so late upstream responses are not dropped.
             case Outcome.Success<Resolved>(Resolved.Relayed(byte[] message)) ->
                 callback.accept(relay(settings, query, tcp, message));
-            case Outcome.Success<Resolved>(Resolved.Local local) -> {
-                if (elapsed > MAX_DELAY_NANOS && !settings.recurses()) {
-                    telemetry.dropped();
-                    callback.accept(null);
-                    return;
-                }
+            case Outcome.Success<Resolved>(Resolved.Local local) ->
                 callback.accept(assemble(settings, local.forSubnet() ? query.withSubnetAsScope() : query, tcp, local));
-            }
             case Outcome.Failure<Resolved>(Throwable cause) -> callback.accept(failed(settings, query, tcp, cause));
         }
     }
@@ -161,10 +142,7 @@ final class Responder {
     }
 
     private @Nullable ByteBuf failed(DnsSettings settings, Query query, boolean tcp, Throwable cause) {
-        log.atWarn()
-                .addKeyValue("name", query.question().name().toString())
-                .addKeyValue("error", cause.getMessage())
-                .log("failed to respond");
+        report(query, cause);
         if (cause instanceof UnwritableException) {
             return null;
         }
@@ -175,6 +153,20 @@ final class Responder {
         } catch (UnwritableException e) {
             return null;
         }
+    }
+
+    private void report(Query query, Throwable cause) {
+        if (cause instanceof DroppedException) {
+            telemetry.dropped();
+            if (clock.nanoTime() - nextDropLog < 0) {
+                return;
+            }
+            nextDropLog = clock.nanoTime() + DROP_LOG_INTERVAL_NANOS;
+        }
+        log.atWarn()
+                .addKeyValue("name", query.question().name().toString())
+                .addKeyValue("error", cause.getMessage())
+                .log("failed to respond");
     }
 
     private ByteBuf copy(int length) {

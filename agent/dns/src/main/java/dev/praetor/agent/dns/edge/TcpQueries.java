@@ -6,6 +6,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +20,14 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
     /** The limit on in-flight queries per connection. Reading pauses when it is reached. */
     private static final int MAX_IN_FLIGHT = 64;
 
+    /** The longest such pause, because queries for a silent destination must not hold up the ones behind them. */
+    private static final long MAX_PAUSE_MILLIS = 100;
+
     private final Responder responder;
     private final Runnable onClose;
     private int inFlight;
     private boolean reading;
+    private boolean readScheduled;
 
     /**
      * @param onClose called once, when the connection is closed
@@ -64,11 +69,27 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
     public void channelReadComplete(ChannelHandlerContext context) {
         reading = false;
         context.flush();
+        limitPause(context);
+    }
+
+    private void limitPause(ChannelHandlerContext context) {
+        if (readScheduled || context.channel().config().isAutoRead()) {
+            return;
+        }
+        readScheduled = true;
+        Runnable read = () -> {
+            readScheduled = false;
+            if (context.channel().isWritable()) {
+                context.read();
+            }
+        };
+        context.executor().schedule(read, MAX_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         context.channel().config().setAutoRead(context.channel().isWritable() && inFlight < MAX_IN_FLIGHT);
+        limitPause(context);
     }
 
     @Override

@@ -42,6 +42,7 @@ final class Upstream {
     }
 
     /** Returns the response that matches the question and ID, ignoring other messages. Fails on timeout. */
+    @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
     Reply<byte[]> query(
             InetSocketAddress server, byte[] message, boolean tcp, Duration timeout, DnsQuestion question, int id) {
         PendingReply<byte[]> reply = new PendingReply<>();
@@ -65,7 +66,7 @@ final class Upstream {
         Channel channel = connecting.channel();
         Future<?> deadline = channel.eventLoop()
                 .schedule(
-                        () -> abort(channel, reply, new IOException("no response from " + server)),
+                        () -> reply.fail(new IOException("no response from " + server)),
                         timeout.toNanos(),
                         TimeUnit.NANOSECONDS);
         channel.closeFuture().addListener(closed -> {
@@ -74,12 +75,12 @@ final class Upstream {
         });
         connecting.addListener(done -> {
             if (!done.isSuccess()) {
-                abort(channel, reply, new IOException("cannot reach " + server));
+                reply.fail(new IOException("cannot reach " + server));
                 return;
             }
             send(channel, message, tcp);
         });
-        return reply;
+        return reply.whenEnded(channel::close);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write surfaces as a timeout
@@ -91,12 +92,6 @@ final class Upstream {
         }
         ByteBuf length = channel.alloc().buffer(2).writeShort(message.length);
         channel.writeAndFlush(Unpooled.wrappedBuffer(length, bytes));
-    }
-
-    @SuppressWarnings("FutureReturnValueIgnored") // no need to wait for the close
-    private static void abort(Channel channel, PendingReply<byte[]> reply, IOException cause) {
-        reply.fail(cause);
-        channel.close();
     }
 
     /** Waits for the response on the socket of one query. */

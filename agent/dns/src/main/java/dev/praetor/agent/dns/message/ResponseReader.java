@@ -1,5 +1,6 @@
 package dev.praetor.agent.dns.message;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -79,5 +80,12 @@ public final class ResponseReader {
 
     private static int word(byte[] message, int offset) {
         return (message[offset] & 0xFF) << 8 | message[offset + 1] & 0xFF;
+    }
+
+    /** Returns whether a valid response is NOERROR, and either has answers or is truncated. */
+    public static boolean isPositive(byte[] response) {
+        ByteBuffer header = ByteBuffer.wrap(response);
+        int flags = header.getShort(2);
+        return (flags & 0xf) == ResponseCodes.NO_ERROR && (header.getShort(6) != 0 || (flags & Flags.TRUNCATED) != 0);
     }
 }

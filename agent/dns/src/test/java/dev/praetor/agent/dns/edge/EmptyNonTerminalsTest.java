@@ -2,11 +2,6 @@ package dev.praetor.agent.dns.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.dns.answer.Lookup;
-import dev.praetor.model.catalog.IndexedServices;
-import dev.praetor.model.request.QueryMetaBuilder;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +19,6 @@ final class EmptyNonTerminalsTest {
     EmptyNonTerminalsTest() throws Exception {
         dns = TestDns.with("{}");
         dns.catalog.add("web", dns.catalog.node("db1.example.com", "10.1.0.1"), "", 80);
-        dns.catalog.tag("web", "v1.beta");
     }
 
     @AfterEach
@@ -46,8 +40,10 @@ final class EmptyNonTerminalsTest {
                 "service.dc1.consul",
                 "node.dc1.dc.consul",
                 "_tcp.service.consul",
-                "com.node.consul",
-                "example.com.node.dc1.consul",
+                "peer.consul",
+                "west.peer.consul",
+                "service.west.peer.consul",
+                "_tcp.service.west.peer.consul",
                 "SERVICE.Consul"
             })
     void existsWithoutRecords(String name) throws Exception {
@@ -70,24 +66,17 @@ final class EmptyNonTerminalsTest {
                 "dc2.consul",
                 "none.service.consul",
                 "_udp.service.consul",
+                "com.node.consul",
+                "example.com.node.dc1.consul",
                 "ample.com.node.consul",
+                "v1.none.service.consul",
+                "9.9.9.10.in-addr.arpa",
                 "web.srv.consul",
                 "x.y.z.consul"
             })
     void doesNotExist(String name) throws Exception {
         assertThat(dns.queryUdp(name, Type.A).getRcode()).as(name).isEqualTo(Rcode.NXDOMAIN);
-    }
-
-    @Test
-    void tagsMayContainDots() {
-        IndexedServices services =
-                new IndexedServices(Map.of("web", List.of("v1.beta")), new QueryMetaBuilder().build());
-        assertThat(EmptyNonTerminals.exist(new Lookup.Service("Web", "BETA", "dc1", false, true), services))
-                .isTrue();
-        assertThat(EmptyNonTerminals.exist(new Lookup.Service("web", "v1", "dc1", false, true), services))
-                .isFalse();
-        assertThat(EmptyNonTerminals.exist(new Lookup.Service("db", "beta", "dc1", false, true), services))
-                .isFalse();
+        assertThat(dns.catalog.listedNodes).hasValue(0);
     }
 
     /** The service's address is a node name, and that node has only an IPv4 address. */
@@ -102,8 +91,8 @@ final class EmptyNonTerminalsTest {
 
     @Test
     void resolvesANewNodeImmediately() throws Exception {
-        assertThat(dns.queryUdp("org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+        assertThat(dns.queryUdp("mail.org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NXDOMAIN);
         dns.catalog.node("mail.org", "10.1.0.2");
-        assertThat(dns.queryUdp("org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NOERROR);
+        assertThat(dns.queryUdp("mail.org.node.consul", Type.A).getRcode()).isEqualTo(Rcode.NOERROR);
     }
 }

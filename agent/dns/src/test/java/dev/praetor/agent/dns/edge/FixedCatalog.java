@@ -7,19 +7,22 @@ import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.IndexedServiceNodes;
-import dev.praetor.model.catalog.IndexedServices;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
+import dev.praetor.model.catalog.NodeSelectors;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServicePort;
 import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.filter.Filter;
+import dev.praetor.model.filter.FilterException;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.query.QueryDNSOptions;
+import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
@@ -38,9 +41,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,9 +52,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class FixedCatalog implements Router {
 
+    /** The number of calls that wait for the datacenter or prepared query named {@code silent}. */
+    final AtomicInteger unanswered = new AtomicInteger();
+
+    /** The number of nodes in all node lists so far. */
+    final AtomicInteger listedNodes = new AtomicInteger();
+
     private final ConcurrentMap<String, RpcResponse<IndexedCheckServiceNodes>> services = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, RpcResponse<IndexedNodeServices>> nodes = new ConcurrentHashMap<>();
-    private final Map<String, List<String>> tags = new ConcurrentHashMap<>();
     private final Map<String, Prepared> queries = new ConcurrentHashMap<>();
     private final List<Runnable> held = new ArrayList<>();
     private boolean holding;
@@ -81,11 +89,6 @@ final class FixedCatalog implements Router {
     private static List<CheckServiceNode> instances(RpcResponse<IndexedCheckServiceNodes> answer) {
         List<CheckServiceNode> nodes = answer.value().nodes();
         return nodes == null ? List.of() : nodes;
-    }
-
-    /** Sets a service's tags in the service list. */
-    void tag(String service, String... entries) {
-        tags.put(service, List.of(entries));
     }
 
     /** A prepared query's results and TTL. */
@@ -138,6 +141,12 @@ final class FixedCatalog implements Router {
         if (failing) {
             return Reply.failed(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
         }
+        if (method.routing().datacenter().apply(request).equals("silent")
+                || (request instanceof PreparedQueryExecuteRequest query
+                        && query.queryIdOrName().equals("silent"))) {
+            unanswered.incrementAndGet();
+            return new PendingReply<>(unanswered::decrementAndGet);
+        }
         if (!List.of("", "dc1").contains(method.routing().datacenter().apply(request))) {
             return Reply.failed(new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, "No path to datacenter"));
         }
@@ -181,12 +190,11 @@ final class FixedCatalog implements Router {
         if (method.equals(CatalogMethods.LIST_NODES)) {
             List<Node> entries = new ArrayList<>();
             nodes.values().forEach(answer -> entries.add(nodeOf(answer)));
+            Filter<Node> filter =
+                    nodeFilter(((DCSpecificRequest) request).options().filter());
+            entries.removeIf(node -> !filter.test(node));
+            listedNodes.addAndGet(entries.size());
             return (RpcResponse<R>) cached(new IndexedNodes(entries, meta()));
-        }
-        if (method.equals(CatalogMethods.LIST_SERVICES)) {
-            Map<String, List<String>> entries = new TreeMap<>();
-            services.keySet().forEach(name -> entries.put(name, tags.getOrDefault(name, List.of())));
-            return (RpcResponse<R>) cached(new IndexedServices(entries, meta()));
         }
         if (method.equals(CatalogMethods.SERVICE_NODES)) {
             return (RpcResponse<R>) cached(new IndexedServiceNodes(List.of(), meta()));
@@ -203,6 +211,14 @@ final class FixedCatalog implements Router {
     private static @Nullable Node nodeOf(RpcResponse<IndexedNodeServices> answer) {
         NodeServices found = answer.value().nodeServices();
         return found == null ? null : found.node();
+    }
+
+    private static Filter<Node> nodeFilter(String expression) {
+        try {
+            return Filter.compile(expression, NodeSelectors.ALL);
+        } catch (FilterException invalid) {
+            throw new IllegalArgumentException(invalid);
+        }
     }
 
     private static QueryMeta meta() {

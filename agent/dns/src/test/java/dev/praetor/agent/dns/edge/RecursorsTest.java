@@ -1,6 +1,7 @@
 package dev.praetor.agent.dns.edge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -251,6 +252,41 @@ final class RecursorsTest {
             RawDns.send(socket, localQuery.toWire());
             assertThat(new Message(RawDns.receive(socket)).getHeader().getID())
                     .isEqualTo(localQuery.getHeader().getID());
+        }
+    }
+
+    @Test
+    void forwardsReverseLookupsWhileTheServersAreSilentOrDown() throws Exception {
+        String name = "9.0.1.10.in-addr.arpa";
+        FakeRecursor.Behavior behavior =
+                (query, tcp) -> List.of(FakeRecursor.answer(query, Rcode.NOERROR, "PTR host.example.org.")
+                        .toWire());
+        try (FakeRecursor recursor = new FakeRecursor(behavior);
+                TestDns dns = TestDns.with(config("", recursor));
+                DatagramSocket socket = dns.client().udpSocket()) {
+            dns.catalog.hold();
+            RawDns.send(socket, TestDns.query(name, Type.PTR).toWire());
+            await().until(() -> dns.timers.waiting() == 1);
+            dns.timers.advance(Resolver.REVERSE_DEADLINE);
+            assertThat(TestDns.answers(new Message(RawDns.receive(socket))))
+                    .containsExactly(name + ". 77 PTR host.example.org.");
+            dns.catalog.fail(true);
+            assertThat(TestDns.answers(dns.queryTcp(name, Type.PTR)))
+                    .containsExactly(name + ". 77 PTR host.example.org.");
+        }
+    }
+
+    @Test
+    void aRecursorCannotDenyAnAddressThatTheCatalogMayHave() throws Exception {
+        for (int code : List.of(Rcode.NXDOMAIN, Rcode.NOERROR)) {
+            try (FakeRecursor recursor = new FakeRecursor(FakeRecursor.code(code));
+                    TestDns dns = TestDns.with(config("", recursor))) {
+                assertThat(dns.queryUdp("9.0.1.10.in-addr.arpa", Type.PTR).getRcode())
+                        .isEqualTo(code);
+                dns.catalog.fail(true);
+                assertThat(dns.queryUdp("9.0.1.10.in-addr.arpa", Type.PTR).getRcode())
+                        .isEqualTo(Rcode.SERVFAIL);
+            }
         }
     }
 }

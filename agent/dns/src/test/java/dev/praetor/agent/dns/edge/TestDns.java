@@ -29,16 +29,17 @@ import org.xbill.DNS.Type;
 final class TestDns implements AutoCloseable {
 
     final FixedCatalog catalog = new FixedCatalog();
+    final ManualTimers timers = new ManualTimers(new ManualClock());
 
     private final Metrics metrics;
     private final DnsServer server;
     private final RawDns client;
 
-    private TestDns(String fragment, Clock clock) throws IOException, ConfigException {
-        ManualTimers timers = new ManualTimers(new ManualClock());
-        metrics = new Metrics(new MetricNames("consul", "", List.of(), true), Clock.SYSTEM, timers);
+    private TestDns(String fragment) throws IOException, ConfigException {
+        metrics = new Metrics(
+                new MetricNames("consul", "", List.of(), true), Clock.SYSTEM, new ManualTimers(new ManualClock()));
         AgentCache cache = new AgentCache(catalog, Clock.SYSTEM, timers, new Random(1), 10);
-        server = new DnsServer(settings(fragment), catalog, () -> "", cache, metrics, "n1", clock);
+        server = new DnsServer(settings(fragment), catalog, () -> "", cache, metrics, "n1", Clock.SYSTEM, timers);
         InetSocketAddress udp = server.bindUdp(new InetSocketAddress("127.0.0.1", 0));
         InetSocketAddress tcp = server.bindTcp(new InetSocketAddress("127.0.0.1", 0));
         client = new RawDns(udp, tcp);
@@ -46,11 +47,7 @@ final class TestDns implements AutoCloseable {
 
     /** Starts a server with a JSON configuration fragment, such as {@code dns_config} or {@code recursors}. */
     static TestDns with(String fragment) throws IOException, ConfigException {
-        return new TestDns(fragment, Clock.SYSTEM);
-    }
-
-    static TestDns with(String fragment, Clock clock) throws IOException, ConfigException {
-        return new TestDns(fragment, clock);
+        return new TestDns(fragment);
     }
 
     static DnsSettings settings(String fragment) throws ConfigException {

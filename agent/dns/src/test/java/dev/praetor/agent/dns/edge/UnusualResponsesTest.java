@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
+import java.net.InetAddress;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.ReverseMap;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
@@ -58,6 +65,42 @@ final class UnusualResponsesTest {
             assertThat(authority(dns, "nosuch.service.alt.example")).startsWith("alt.example. 0 SOA ns.alt.example. ");
             assertThat(authority(dns, "nosuch.service.ALT.example")).startsWith("consul. 0 SOA ns.consul. ");
             assertThat(authority(dns, "nosuch.service.CONSUL")).startsWith("consul. 0 SOA ns.consul. ");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "10.1.0.1",
+                "::ffff:10.1.0.1",
+                "::FFFF:a01:1",
+                "2001:db8::6",
+                "2001:0DB8:0:0:0:0:0:0006",
+                "fd00::",
+                "64:ff9b::a01:1"
+            })
+    void aReverseLookupReadsOnlyTheNodeWithThatAddressInAnyNotation(String address) throws Exception {
+        try (TestDns dns = TestDns.with("{}")) {
+            dns.catalog.node("alpha", address);
+            dns.catalog.node("beta", "10.1.0.11");
+            dns.catalog.node("gamma", "2001:db8::7");
+            String name = ReverseMap.fromAddress(InetAddress.ofLiteral(address)).toString();
+            assertThat(TestDns.answers(dns.queryUdp(name, Type.PTR)))
+                    .containsExactly(name + " 0 PTR alpha.node.dc1.consul.");
+            assertThat(dns.catalog.listedNodes).hasValue(1);
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs datagrams of 64 KiB")
+    void theLargestResponseFitsADatagram() throws Exception {
+        try (TestDns dns = TestDns.with("{}")) {
+            for (int i = 0; i < 4200; i++) {
+                dns.catalog.add("web", dns.catalog.node("n" + i, "10.1." + i / 256 + "." + i % 256), "", 80);
+            }
+            Message query = TestDns.query("web.service.consul", Type.A);
+            query.addRecord(new OPTRecord(65535, 0, 0), Section.ADDITIONAL);
+            assertThat(dns.client().overUdp(query.toWire()).length).isBetween(65_480, 65_507);
         }
     }
 
