@@ -1,10 +1,38 @@
 /**
- * Streams service health to client agents and serves queries from the resulting views (wire-grpc.md sections 4 and 5).
- * {@link dev.praetor.agent.stream.ClientReads} puts the parts together.
+ * Lets all watchers of a service share one copy of it, and keeps DNS working while no server responds.
+ * {@link dev.praetor.agent.stream.ClientReads} puts a client agent's parts together.
  *
- * <p>The agent learns about a service from streams, from responses that it forwards and from its own writes, in no
- * particular order. It must not serve a local copy once it knows of something newer. {@code SeenIndexes} therefore notes
- * the index of each response and event before any client gets it, and copies are compared with that.
+ * <h2>Views</h2>
+ *
+ * <p><b>Problem.</b> A blocking query returns the whole service for every change. With one query per watcher, traffic
+ * and memory grow with the number of watchers times the number of instances.
+ *
+ * <p><b>Invariant.</b> An agent has at most one <em>view</em> per service and token, whether the service is local, in
+ * another datacenter or imported from a peer. A stream sends the view a snapshot, and then only the instances that change
+ * (wire-grpc.md section 5). Blocking queries, the agent cache and the mesh all read the view through
+ * {@code StreamedHealth}, each with its own filters.
+ *
+ * <p>A client agent opens every stream on a server of its own datacenter, which passes it on if necessary
+ * ({@code RelayedStreams}). A server has views only for other datacenters, because its watch engine already shares the
+ * results from its own state. Servers apply ACLs to a stream, so each token needs its own. {@code InstancePool} stores
+ * the instances of all views, and charges the memory budget once for what they have in common.
+ *
+ * <p><b>States.</b> A {@code HealthView} is in one of these states:
+ *
+ * <ul>
+ *   <li><em>Loading</em>: readers wait for the snapshot. A change of permissions or a restore leads back here.
+ *   <li><em>Live</em>: events wake the readers. A broken stream is opened again, on the server that is current then.
+ *   <li><em>Offline</em>: no local server responds, so blocking queries get the last known instances. A view of another
+ *       datacenter ends instead, so that its readers learn that the datacenter is unreachable.
+ *   <li><em>Ended</em>: the view is idle, its token was denied, or no stream is possible. If another attempt would fail
+ *       in the same way, the ended view stays for up to a minute to prevent it.
+ * </ul>
+ *
+ * <p>Watchers without a view pass on to {@code SharedQueries}, where identical ones share one blocking query.
+ *
+ * <p><b>Alternatives that fail.</b> Giving each reader its own query when a view does not fit needs far more memory than
+ * the view did. Estimating a view's size from its events is several times too high, because decoded instances share
+ * much of their content.
  *
  * <h2>Local reads</h2>
  *
@@ -42,6 +70,10 @@
  * response such as the list of all checks does not say which services lost an instance.
  *
  * <h2>DNS during an outage</h2>
+ *
+ * <p>The agent learns about a service from streams, from responses that it forwards and from its own writes, in no
+ * particular order. It must not serve a copy once it knows of something newer. {@code SeenIndexes} therefore notes the
+ * catalog rows in each response and event before any client gets it.
  *
  * <p>Views cannot cover an outage, because rarely read services have none. {@code OutageCopies} therefore keeps one
  * {@code IndexedCopy} per service and token, which shares the view's instances if there is a view. Without one, it holds
