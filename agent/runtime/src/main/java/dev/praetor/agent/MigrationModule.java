@@ -70,13 +70,7 @@ final class MigrationModule {
                         agent.host.fatal()));
         StandbySettings compared = new StandbySettings(agent, gossip);
         guard = new SettingsGuard(standby, compared, compared, agent.clock, agent.timers, agent.blocking);
-        Coordinator coordinator = new Coordinator(standby, network.dialer(), compared, new Router() {
-            @Override
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                // The router needs the server, which needs the coordinator.
-                return router().call(method, request, caller);
-            }
-        });
+        Coordinator coordinator = new Coordinator(standby, network.dialer(), compared, this::callServer);
         network.wrapRaftPort(coordinator::raftPort);
         node = ServerNode.start(
                 settings,
@@ -93,6 +87,16 @@ final class MigrationModule {
         router = new ConsulPeering(
                 node.router(), standby::relays, network.dialer(), () -> self, standby.times(), agent.timers);
         guard.start();
+    }
+
+    /** Defers the use of the router, which needs the server, which needs the coordinator. */
+    private <Q, R> Reply<RpcResponse<R>> callServer(Method<Q, R> method, Q request, Caller caller) {
+        return router.call(method, request, caller);
+    }
+
+    /** Returns whether Consul's servers still handle this server's RPCs. */
+    boolean relays() {
+        return standby.relays();
     }
 
     ServerNode node() {

@@ -18,6 +18,8 @@ import dev.praetor.agent.limit.RateLimit;
 import dev.praetor.agent.limit.RpcRateLimiter;
 import dev.praetor.agent.limit.ThrottledRouter;
 import dev.praetor.agent.stream.RelayedStreams;
+import dev.praetor.agent.stream.SharedQueries;
+import dev.praetor.agent.stream.StreamedHealth;
 import dev.praetor.agent.telemetry.CallTelemetry;
 import dev.praetor.agent.telemetry.GrpcTelemetry;
 import dev.praetor.agent.telemetry.LeaderTelemetry;
@@ -27,6 +29,8 @@ import dev.praetor.agent.telemetry.RpcTelemetry;
 import dev.praetor.agent.telemetry.ServerTelemetry;
 import dev.praetor.agent.telemetry.ServiceTelemetry;
 import dev.praetor.agent.xds.AgentMesh;
+import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.cluster.StoredAgentsTag;
@@ -40,6 +44,7 @@ import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.feature.Features;
+import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.RateClass;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.settings.Enrollment;
@@ -47,6 +52,7 @@ import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.port.PortLimits;
 import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
+import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.endpoint.join.LocalEnrollment;
 import dev.praetor.server.route.MsgpackRouter;
 import dev.praetor.server.settings.ServerSettings;
@@ -54,6 +60,8 @@ import dev.praetor.state.connect.ListCaRoots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Random;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,6 +71,7 @@ import org.slf4j.LoggerFactory;
  * An in-process server and its RPC port.
  *
  * @param network closed after the server; {@code null} if the server has no port
+ * @param views streams the services of other datacenters; {@code null} if this server cannot
  * @param limiter rate limits all RPCs to this server
  * @param migration null unless the server migrates from Consul
  */
@@ -70,6 +79,7 @@ record ServerCore(
         ServerNode node,
         @Nullable ServerNetwork network,
         Router router,
+        @Nullable StreamedHealth views,
         RpcRateLimiter limiter,
         PeerPort peerPort,
         @Nullable MigrationModule migration)
@@ -140,9 +150,16 @@ record ServerCore(
             throw new IllegalArgumentException(invalidEnvironment.text(), invalidEnvironment);
         }
         follow(agent, gossip, node, migration);
-        ServerCore core = routers(agent, node, network, migration);
-        if (network != null) {
-            core.open(network, config, metrics);
+        RelayedStreams relay = network == null
+                ? null
+                : new RelayedStreams(
+                        config.node().datacenter(),
+                        node.datacenters()::servers,
+                        token -> StateTokenResolver.isLocal(node.consensus().snapshot(), token),
+                        network.dialer());
+        ServerCore core = routers(agent, node, network, relay, migration);
+        if (network != null && relay != null) {
+            core.open(network, relay, config, metrics);
         }
         return core;
     }
@@ -204,6 +221,8 @@ record ServerCore(
      *       translated here and the cache must hold the originals.
      *   <li>{@link AgentContext#router} counts the RPC, including one that a limit rejects, and holds it until this
      *       method has run. DNS, anti-entropy and the cache enter here.
+     *   <li>{@link StreamedHealth} serves watches of other datacenters' services from views, and {@link SharedQueries}
+     *       merges the identical watches that remain. They precede the limits, which count only the RPCs that are sent.
      *   <li>{@link ThrottledRouter} applies {@code limits.rpc_rate} to this agent's own RPCs. It precedes the server's
      *       limit, as on a client agent, so an RPC that it rejects uses none of the server's allowance.
      *   <li>{@link LimitedRouter} applies {@code limits.request_limits}, which the server port shares. Peers enter
@@ -212,7 +231,11 @@ record ServerCore(
      * </ol>
      */
     private static ServerCore routers(
-            AgentContext agent, ServerNode node, @Nullable ServerNetwork network, @Nullable MigrationModule migration) {
+            AgentContext agent,
+            ServerNode node,
+            @Nullable ServerNetwork network,
+            @Nullable RelayedStreams relay,
+            @Nullable MigrationModule migration) {
         RpcRateLimiter limiter = new RpcRateLimiter(
                 () -> agent.current().requestLimits(),
                 () -> node.consensus().leadership().leading(),
@@ -222,21 +245,44 @@ record ServerCore(
         Router limited = new LimitedRouter(server, limiter);
         Router throttled = new ThrottledRouter(
                 limited, RateLimit.following(agent::current, RateLimit::ofRpcs), agent.metrics, agent.clock);
+        RuntimeConfig config = agent.config;
+        String datacenter = config.node().datacenter();
+        Predicate<ServiceSpecificRequest> isRemote =
+                read -> !read.datacenter().isEmpty() && !read.datacenter().equals(datacenter);
+        Router shared = new SharedQueries(
+                throttled,
+                isRemote.or(read -> !read.options().allowStale()
+                        && !node.consensus().leadership().leading()),
+                config.queryTimes(),
+                agent.clock);
+        // A standby has no state, so it cannot tell which tokens must stay in this datacenter.
+        StreamedHealth views = relay != null && config.get(RpcKeys.USE_STREAMING_BACKEND)
+                ? new StreamedHealth(
+                        shared,
+                        relay,
+                        isRemote.and(_ -> migration == null || !migration.relays()),
+                        datacenter,
+                        config.queryTimes(),
+                        agent.timers,
+                        new Random(),
+                        HeapPool.of(HeapShare.FOLLOWED_SERVICES))
+                : null;
         return new ServerCore(
-                node, network, throttled, limiter, new PeerPort(node, limited, agent.clock, agent.timers), migration);
+                node,
+                network,
+                views == null ? shared : views,
+                views,
+                limiter,
+                new PeerPort(node, limited, agent.clock, agent.timers),
+                migration);
     }
 
-    private void open(ServerNetwork port, RuntimeConfig config, Metrics metrics) {
+    private void open(ServerNetwork port, RelayedStreams relay, RuntimeConfig config, Metrics metrics) {
         Methods methods = ServerMethods.of(
                 node,
                 config.get(RpcKeys.ENABLE_STREAMING),
-                (name, rateClass, method) -> limited(
-                        name,
-                        rateClass,
-                        name.equals(ServerMethods.SUBSCRIBE)
-                                ? new RelayedStreams(
-                                        method, config.node().datacenter(), node.datacenters()::servers, port.dialer())
-                                : method));
+                (name, rateClass, method) ->
+                        limited(name, rateClass, name.equals(ServerMethods.SUBSCRIBE) ? relay.around(method) : method));
         GrpcPort grpc = new GrpcPort(
                 migration == null ? methods : migration.serverPort(methods),
                 GrpcLimits.DEFAULT,
@@ -290,6 +336,9 @@ record ServerCore(
 
     @Override
     public void close() {
+        if (views != null) {
+            views.close();
+        }
         // A server without a port runs in a test, where stopping it simulates a crash.
         if (network != null) {
             FinalHandover.run(node.consensus());

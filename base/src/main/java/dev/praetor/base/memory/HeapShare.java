@@ -22,7 +22,7 @@ public enum HeapShare {
     PEER_MESSAGES(Kind.POOL, 8, 0, 64, "the unprocessed messages of one peer"),
     ENVOY_RESOURCES(Kind.POOL, 3, "the Envoy resources of all proxies"),
     XDS_NAMES(Kind.POOL, 8, "xDS subscriptions"),
-    FOLLOWED_SERVICES(Kind.POOL, 8, "the services that a client agent follows"),
+    FOLLOWED_SERVICES(Kind.POOL, 4, "the views of the services that an agent watches"),
     ATTACHED_AGENTS(Kind.POOL, 8, "the agents without gossip that send their heartbeats to a server"),
     CHECK_OUTPUTS(Kind.POOL, 16, "check outputs that are not in the catalog"),
     RUNNING_PROBES(Kind.POOL, 16, "the decoded definitions of large checks while they run"),

@@ -60,7 +60,27 @@ public record Api(
         boolean isLocal = from.isEmpty() || from.equals(datacenter);
         return isLocal || !settings().translateWanAddresses()
                 ? response
-                : new RpcResponse<>(WanAddresses.translate(response.value()), Encodings.NONE);
+                : new RpcResponse<>(WanAddresses.translate(response.value()), Translated.of(response.encodings()));
+    }
+
+    /** Lets the readers of a shared result share its translated encodings too. */
+    private record Translated(Encodings original) implements Encodings {
+
+        private record Key(Object format) {}
+
+        static Encodings of(Encodings original) {
+            return original.equals(Encodings.NONE) ? original : new Translated(original);
+        }
+
+        @Override
+        public byte[] get(Object format, Supplier<byte[]> encoder) {
+            return original.get(new Key(format), encoder);
+        }
+
+        @Override
+        public boolean contains(Object format) {
+            return original.contains(new Key(format));
+        }
     }
 
     private <Q, R> Reply<RpcResponse<R>> callPraetor(Method<Q, R> method, Q request, Caller caller) {

@@ -61,9 +61,6 @@ public final class AgentCache implements AutoCloseable {
     /** The estimated size of an empty entry with its background read. */
     private static final int ENTRY_BYTES = 2048;
 
-    /** The approximate ratio of a message's memory use (objects and cached encodings) to its msgpack size. */
-    private static final int COPIES = 3;
-
     private static final Duration MIN_SWEEP_INTERVAL = Duration.ofSeconds(1);
 
     private final Router router;
@@ -113,7 +110,7 @@ public final class AgentCache implements AutoCloseable {
             this.permissions = kind == CacheRequest.Kind.PUBLIC || resolver.equals(LocalPermissions.OFF)
                     ? null
                     : new PermissionCheck(resolver, source.token(), clock, timers, entry::invalidate);
-            this.emptySize = ENTRY_BYTES + COPIES * requestBytes + FilterSize.of(source.filter());
+            this.emptySize = ENTRY_BYTES + CacheSource.COPIES * requestBytes + FilterSize.of(source.filter());
         }
 
         @Override
@@ -123,7 +120,7 @@ public final class AgentCache implements AutoCloseable {
                 if (!present) {
                     return;
                 }
-                long size = emptySize + COPIES * responseBytes;
+                long size = emptySize + responseBytes;
                 if (size > maximumBytes || !store(this, size, evicted)) {
                     remove(this);
                     evicted.add(entry);

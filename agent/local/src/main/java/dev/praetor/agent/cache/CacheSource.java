@@ -1,6 +1,8 @@
 package dev.praetor.agent.cache;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.request.CatalogResponse;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.MsgpackWriter;
@@ -15,6 +17,9 @@ import java.time.Duration;
  * @param filter the request's filter expression
  */
 record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token, String filter) {
+
+    /** The approximate ratio of a message's memory use (objects and cached encodings) to its msgpack size. */
+    static final int COPIES = 3;
 
     /** Fetches the current state. Stale reads are allowed, because cached responses can be stale anyway. */
     Reply<RpcResponse<R>> fetchCurrent() {
@@ -62,9 +67,12 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token
                 request.request().apply(options), request.method().requestCodec());
     }
 
-    /** Returns a response's msgpack size in bytes. */
+    /** Returns the estimated memory of a response in bytes. A view's instances are compact, and it pays for the encodings. */
     long sizeOf(RpcResponse<R> response) {
-        return MsgpackWriter.sizeOf(response.value(), request.method().replyCodec());
+        boolean ofView = response.value() instanceof CatalogResponse found
+                && found.meta().backend() == QueryMeta.STREAMING;
+        return (ofView ? 1L : COPIES)
+                * MsgpackWriter.sizeOf(response.value(), request.method().replyCodec());
     }
 
     long indexOf(RpcResponse<R> response) {

@@ -9,7 +9,7 @@ interface Entry<R> {
     /** The cache's side of an entry. Called without the entry's lock. */
     interface Owner {
 
-        /** Called when the entry stores a response, with its msgpack size. */
+        /** Called when the entry stores a response, with its estimated memory. */
         void resized(long responseBytes);
 
         /** Removes the entry, which has no usable response. */

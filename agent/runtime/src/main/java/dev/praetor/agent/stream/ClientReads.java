@@ -4,6 +4,7 @@ import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.RpcKeys;
+import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
@@ -71,24 +72,31 @@ public final class ClientReads implements AutoCloseable {
                         outage::isOngoing)
                 : null;
         outageCopies = copies;
-        Router remote = copies == null ? observed : copies.observingWrites(observed);
+        Router remote = new SharedQueries(
+                copies == null ? observed : copies.observingWrites(observed),
+                _ -> true,
+                config.queryTimes(),
+                agent.clock());
         streamed = config.get(RpcKeys.USE_STREAMING_BACKEND)
                 ? new StreamedHealth(
                         remote,
-                        servers.dialer(),
-                        servers.health(),
+                        new ServerStreams(servers.dialer(), servers.health(), observer),
+                        _ -> true,
                         agent.datacenter(),
                         config.queryTimes(),
                         agent.timers(),
                         agent.random(),
-                        observer)
+                        HeapPool.of(HeapShare.FOLLOWED_SERVICES))
                 : null;
         Router forDns;
         if (enabled && streamed != null) {
-            streamed.onState((key, state, bytes) -> {
+            streamed.onState((key, state) -> {
+                if (!key.isLocal()) {
+                    return;
+                }
                 seen.note(key, state.index(), state.instances());
                 if (copies != null) {
-                    copies.streamed(key, state, bytes);
+                    copies.streamed(key, state);
                 }
             });
             LocalReads local = new LocalReads(

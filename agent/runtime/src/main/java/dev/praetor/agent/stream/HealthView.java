@@ -2,6 +2,7 @@ package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
+import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -12,19 +13,17 @@ import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
-import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -44,24 +43,24 @@ import org.jspecify.annotations.Nullable;
 final class HealthView {
 
     /** The status of a view whose instances do not fit into the memory budget. */
-    static final Status TOO_LARGE =
-            new Status(Code.RESOURCE_EXHAUSTED, "streamed services have reached their memory limit");
+    static final Status TOO_LARGE = new Status(
+            Code.RESOURCE_EXHAUSTED, "streamed services have reached their memory limit; " + HeapShare.REMEDY);
+
+    /** The status of a view whose streams keep breaking in the middle of their snapshot. */
+    static final Status INCOMPLETE = new Status(Code.UNAVAILABLE, "no stream delivered its whole snapshot");
 
     /** This many streams in a row may end before their snapshot is complete. */
     private static final int MAX_ATTEMPTS = 3;
 
     private static final Backoff OFFLINE_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
 
-    /** Decoded instances take about this many times the size of their events. */
-    private static final int DECODED_SIZE_FACTOR = 8;
-
     /** Longer than the agent's cache pauses between two queries. */
     private static final Duration CACHE_RETRY_DELAY = Duration.ofSeconds(5);
 
     private final Context context;
-    private final byte[] request;
+    private final ViewKey key;
     private final Supplier<Reply<?>> query;
-    private final ObjLongConsumer<KnownInstances> onState;
+    private final Consumer<KnownInstances> onState;
     private final BiConsumer<HealthView, Status> onEnd;
 
     @GuardedBy("this")
@@ -86,10 +85,11 @@ final class HealthView {
     private @Nullable Status end;
 
     @GuardedBy("this")
-    private long stateBytes;
+    private long snapshotBytes;
 
+    /** The streams that hold instances: that of the state, and a newer one whose snapshot is incomplete. */
     @GuardedBy("this")
-    private long charged;
+    private final Set<Stream> holders = new HashSet<>();
 
     @GuardedBy("this")
     private long usedAt = System.nanoTime();
@@ -126,23 +126,28 @@ final class HealthView {
 
     /** The dependencies shared by all views of an agent. */
     record Context(
-            ServerStreams streams, HeapPool memory, Timers timers, RandomGenerator random, InstanceInterner interner) {}
+            String datacenter,
+            Subscriptions streams,
+            HeapPool memory,
+            Timers timers,
+            RandomGenerator random,
+            InstancePool instances) {}
 
     /**
      * Creates a view that has no stream yet.
      *
      * @param query reads the same service with the same token, without a stream
-     * @param onState gets each state and its estimated size, before any reader does
+     * @param onState gets each state before any reader does
      * @param onEnd notified once of why the view has ended
      */
     HealthView(
             Context context,
-            byte[] request,
+            ViewKey key,
             Supplier<Reply<?>> query,
-            ObjLongConsumer<KnownInstances> onState,
+            Consumer<KnownInstances> onState,
             BiConsumer<HealthView, Status> onEnd) {
         this.context = context;
-        this.request = request;
+        this.key = key;
         this.query = query;
         this.onState = onState;
         this.onEnd = onEnd;
@@ -154,7 +159,7 @@ final class HealthView {
             return;
         }
         Stream stream = new Stream();
-        ClientConnection.CallHandle opened = context.streams().call(ServerMethods.SUBSCRIBE, request, stream);
+        ClientConnection.CallHandle opened = context.streams().subscribe(key.request(context.datacenter()), stream);
         boolean alreadyEnded;
         synchronized (this) {
             alreadyEnded = end != null;
@@ -170,7 +175,7 @@ final class HealthView {
     /** One stream, from its first event to its end. */
     private final class Stream implements ServerStreams.OriginListener {
 
-        private final MaterializedInstances materialized = new MaterializedInstances(context.interner()::intern);
+        private final MaterializedInstances materialized = new MaterializedInstances(context.instances());
         private boolean hasSnapshot;
         private boolean ended;
         private volatile ServerStreams.@Nullable Origin origin;
@@ -182,37 +187,60 @@ final class HealthView {
 
         @Override
         public void message(byte[] message) {
-            boolean complete;
+            long before = context.memory().reserved();
+            KnownInstances next;
             try {
-                complete = materialized.apply(message);
+                next = apply(message);
             } catch (BadMessageException cause) {
                 end(new Status(Code.INTERNAL, String.valueOf(cause.getMessage())));
                 return;
             }
-            if (!charge(DECODED_SIZE_FACTOR * materialized.encodedSize(), complete)) {
+            // A live view does not yield to other pools, because queries would need more memory than it frees.
+            long limit =
+                    hasSnapshot ? context.memory().limit() : context.memory().allowance();
+            if (context.memory().reserved() > Math.max(before, limit)) {
                 end(TOO_LARGE);
-            } else if (complete) {
-                InstanceSet instances = new InstanceSet(materialized.instances(), materialized.threshold());
-                KnownInstances next = new KnownInstances(materialized.index(), instances, context.memory());
-                onState.accept(next, DECODED_SIZE_FACTOR * materialized.encodedSize());
-                publish(next, !hasSnapshot, Objects.requireNonNull(origin), message.length);
+            } else if (next != null) {
+                onState.accept(next);
+                publish(next, !hasSnapshot, origin, message.length);
             } else {
                 live = null;
             }
-            hasSnapshot = complete;
+            hasSnapshot = next != null;
+        }
+
+        /** Returns the new state, or {@code null} if the snapshot is incomplete or the view has ended. */
+        private @Nullable KnownInstances apply(byte[] event) {
+            synchronized (HealthView.this) {
+                if (end != null) {
+                    return null;
+                }
+                snapshotBytes = (holders.add(this) ? 0 : snapshotBytes) + (hasSnapshot ? 0 : event.length);
+                if (!materialized.apply(event)) {
+                    return null;
+                }
+                release(other -> !equals(other));
+                InstanceSet instances = new InstanceSet(materialized.instances(), materialized.threshold());
+                return new KnownInstances(materialized.index(), instances, context.memory());
+            }
         }
 
         @Override
         public void ended(Status status) {
             boolean retry;
+            boolean partial;
             synchronized (HealthView.this) {
                 ended = true;
                 live = null;
                 call = null;
                 attempts++;
+                partial = !hasSnapshot && holders.contains(this);
                 // The server resets a stream when the token's permissions change or a snapshot is restored.
                 if (status.code() == Code.ABORTED) {
                     replaceState(null);
+                    release(_ -> true);
+                } else if (partial) {
+                    release(this::equals);
                 }
                 retry = attempts < MAX_ATTEMPTS && !isFinal(status);
             }
@@ -221,7 +249,7 @@ final class HealthView {
             } else if (isTokenDenied(status) || status.code() == Code.UNIMPLEMENTED) {
                 end(status);
             } else {
-                goOffline(status);
+                goOffline(partial ? INCOMPLETE : status);
             }
         }
     }
@@ -243,20 +271,10 @@ final class HealthView {
                 || ErrorCode.parse(status.message()).isAclNotFound();
     }
 
-    /** Reserves memory for a stream's instances. Until they are complete, the previous ones count too. */
-    private synchronized boolean charge(long streamBytes, boolean complete) {
-        if (end != null) {
-            return false;
-        }
-        long needed = complete || state == null ? streamBytes : streamBytes + stateBytes;
-        if (needed <= charged) {
-            context.memory().release(charged - needed);
-        } else if (!context.memory().tryReserve(needed - charged)) {
-            return false;
-        }
-        charged = needed;
-        stateBytes = complete ? streamBytes : stateBytes;
-        return true;
+    @GuardedBy("this")
+    private void release(Predicate<Stream> filter) {
+        holders.stream().filter(filter).forEach(stream -> stream.materialized.clear());
+        holders.removeIf(filter);
     }
 
     @GuardedBy("this")
@@ -271,7 +289,7 @@ final class HealthView {
      * Publishes new instances. A snapshot can differ from the previous state at the same or a lower index, because the
      * token's permissions changed or a backup was restored. It then wakes every reader.
      */
-    private void publish(KnownInstances next, boolean snapshot, ServerStreams.Origin origin, int eventBytes) {
+    private void publish(KnownInstances next, boolean snapshot, ServerStreams.@Nullable Origin origin, int eventBytes) {
         List<HealthReader> woken;
         synchronized (this) {
             if (end != null) {
@@ -285,7 +303,7 @@ final class HealthView {
                 unawaitedEvents++;
                 unawaitedBytes += eventBytes;
             }
-            live = new Live(next, snapshots, origin);
+            live = origin == null ? null : new Live(next, snapshots, origin);
             attempts = 0;
             served = true;
             offline = false;
@@ -312,7 +330,7 @@ final class HealthView {
         boolean hasState;
         synchronized (this) {
             // Local reads have no use for an offline view.
-            hasState = state != null && hadReader;
+            hasState = state != null && hadReader && !key.isRemote();
             offline = hasState;
             // The cache keeps the last response itself, and has to see the failure to report its age.
             caches = removeReaders(reader -> hasState && reader.isCache());
@@ -355,8 +373,7 @@ final class HealthView {
             pinned = pin;
             pin = null;
             replaceState(null);
-            context.memory().release(charged);
-            charged = 0;
+            release(_ -> true);
             last = call;
             call = null;
             remaining = removeReaders(_ -> true);
@@ -369,7 +386,8 @@ final class HealthView {
             pinned.accept(status);
         }
         wake(remaining, reader -> {
-            if (isTokenDenied(status)) {
+            // Consul's servers pass a local token on to another datacenter in a stream, but remove it from a query.
+            if (isTokenDenied(status) && !key.isRemote()) {
                 reader.fail(RpcException.received(status.message()));
             } else if (outdated && reader.isCache()) {
                 reader.refresh();
@@ -417,8 +435,8 @@ final class HealthView {
 
     /** Adds the events since the last call to the given counts of local reads. */
     synchronized ViewPolicy.Usage usage(long servedReads, long missedReads) {
-        ViewPolicy.Usage usage = new ViewPolicy.Usage(
-                servedReads, missedReads, unawaitedEvents, unawaitedBytes, stateBytes / DECODED_SIZE_FACTOR);
+        ViewPolicy.Usage usage =
+                new ViewPolicy.Usage(servedReads, missedReads, unawaitedEvents, unawaitedBytes, snapshotBytes);
         unawaitedEvents = 0;
         unawaitedBytes = 0;
         return usage;
@@ -473,7 +491,7 @@ final class HealthView {
             now = state;
         }
         if (now == null) {
-            reader.refresh();
+            reader.fallBack();
         } else {
             reader.respond(now);
         }

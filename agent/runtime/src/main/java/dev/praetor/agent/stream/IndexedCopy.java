@@ -165,12 +165,15 @@ final class IndexedCopy {
     }
 
     /** Takes the state of the service's view, which shares its instances with this copy. */
-    void accept(KnownInstances state, long bytes, long now) {
+    void accept(KnownInstances state, long now) {
         // Older Consul servers return no proxies to a token that cannot read their destination, but do stream them.
         boolean mayBeHidden = key.name() instanceof ViewKey view
                 && view.connect()
                 && instances().isEmpty();
         if (state.index() >= index && !mayBeHidden) {
+            long bytes = streamed == null
+                    ? HeapSize.of(state.instanceSet())
+                    : streamed.bytes() + HeapSize.growth(streamed.instances(), state.instanceSet());
             clear(state.index());
             streamed = new Streamed(state.instanceSet(), bytes, now);
         }

@@ -100,17 +100,22 @@ final class KnownInstances {
         if (cached != null) {
             return cached;
         }
-        return responses.size() < MAX_SHARED
-                        && charge(ENTRY_OVERHEAD
-                                + filterBytes
-                                + (long) Long.BYTES * instances.instances().size())
-                ? responses.computeIfAbsent(matching, key -> create(key, new ViewEncodings(this::charge)))
+        long bytes = ENTRY_OVERHEAD
+                + filterBytes
+                + (long) Integer.BYTES * instances().size();
+        return responses.size() < MAX_SHARED && charge(bytes)
+                ? responses.computeIfAbsent(matching, key -> create(key, new ViewEncodings(this::chargeEncoding)))
                 : create(matching, Encodings.NONE);
     }
 
     private RpcResponse<IndexedCheckServiceNodes> create(Matching matching, Encodings encodings) {
         QueryMeta meta = new QueryMeta(index, Duration.ZERO, false, "", false, QueryMeta.STREAMING, false);
         return new RpcResponse<>(HealthServiceNodes.response(matching.apply(instances), meta), encodings);
+    }
+
+    /** A large encoding can be rebuilt, so it leaves half of the budget for instances. */
+    private boolean chargeEncoding(long bytes) {
+        return (bytes <= ViewEncodings.SMALL_BYTES || memory.reserved() + bytes <= memory.limit() / 2) && charge(bytes);
     }
 
     private synchronized boolean charge(long bytes) {

@@ -207,10 +207,10 @@ final class OutageCopies implements AutoCloseable {
     }
 
     /** Takes the new state of a view, if DNS has resolved its service with the same token. */
-    synchronized void streamed(ViewKey view, KnownInstances state, long bytes) {
+    synchronized void streamed(ViewKey view, KnownInstances state) {
         IndexedCopy copy = copies.get(Subject.ofService(view, ""));
         if (copy != null) {
-            copy.accept(state, bytes, agent.clock().nanoTime());
+            copy.accept(state, agent.clock().nanoTime());
             store(copy);
         }
     }

@@ -10,6 +10,7 @@ import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.http2.GrpcObserver;
+import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.CallFailedException;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * open, because streams outlive many changes of server. If the destination moves a server's calls, they end as
  * unavailable, and their owners start them again. Thread-safe. The lock is not held during callbacks.
  */
-final class ServerStreams implements AutoCloseable {
+final class ServerStreams implements Subscriptions {
 
     /** Behind a load balancer, the probes of the RPC connection say nothing about the server that has the streams. */
     private static final Duration BALANCED_KEEPALIVE = Duration.ofSeconds(3);
@@ -129,15 +130,12 @@ final class ServerStreams implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts a call with one request message. Every failure is reported as the end of the call, possibly before this
-     * returns.
-     */
-    ClientConnection.CallHandle call(String method, byte[] request, ResponseListener replies) {
-        return call(method, Map.of(), request, replies);
+    @Override
+    public ClientConnection.CallHandle subscribe(byte[] request, ResponseListener events) {
+        return call(ServerMethods.SUBSCRIBE, Map.of(), request, events);
     }
 
-    /** Like the other {@code call}, but also sends metadata. */
+    /** Starts a call with one request. Every failure is reported as its end, possibly before this returns. */
     ClientConnection.CallHandle call(
             String method, Map<String, String> metadata, byte[] request, ResponseListener replies) {
         observer.callStarted();

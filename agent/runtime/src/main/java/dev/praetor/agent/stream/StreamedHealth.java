@@ -1,14 +1,11 @@
 package dev.praetor.agent.stream;
 
 import dev.praetor.base.memory.HeapPool;
-import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
-import dev.praetor.grpc.http2.GrpcObserver;
-import dev.praetor.grpc.subscribe.Subscribe;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -22,12 +19,12 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.settings.QueryTimes;
-import dev.praetor.rpc.client.Dialer;
-import dev.praetor.rpc.select.Destination;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client agent's router for {@code use_streaming_backend}. Serves blocking and cached service health queries from
- * streams, one per service and token, shared by all readers. Other calls pass through, as do these if the servers do
- * not support streaming. Thread-safe.
+ * The router for {@code use_streaming_backend}. Serves blocking and cached service health queries from views, one per
+ * service and token. Other calls pass through, as do these if no stream is possible. Thread-safe.
  */
 public final class StreamedHealth implements Router, AutoCloseable {
 
@@ -52,14 +48,11 @@ public final class StreamedHealth implements Router, AutoCloseable {
     /** How long a non-blocking query waits for a stream's first snapshot. */
     private static final Duration FIRST_SNAPSHOT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How long to wait before retrying servers that do not support streaming. */
-    private static final Duration UNSUPPORTED_RETRY_DELAY = Duration.ofMinutes(1);
-
     private static final Duration MIN_WAIT = Duration.ofMillis(10);
     private static final int JITTER_FRACTION = 16;
 
     private final Router delegate;
-    private final ServerStreams streams;
+    private final Subscriptions streams;
     private final HeapPool memory;
     private final HealthView.Context context;
     private final String datacenter;
@@ -67,47 +60,24 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private final Timers timers;
     private final RandomGenerator random;
     private final ConcurrentMap<ViewKey, HealthView> views = new ConcurrentHashMap<>();
-    private volatile long disabledUntil = System.nanoTime();
+    private final Predicate<ServiceSpecificRequest> inScope;
+    private final InstanceInterner interner = new InstanceInterner();
     private volatile boolean closed;
-    private volatile StateListener listener = (_, _, _) -> {};
-
-    /** Gets each new state of a view and its estimated size in bytes, before any reader does. */
-    @FunctionalInterface
-    interface StateListener {
-        void streamed(ViewKey key, KnownInstances state, long bytes);
-    }
+    private volatile BiConsumer<ViewKey, KnownInstances> listener = (_, _) -> {};
 
     /**
      * Creates a router that opens streams on demand.
      *
-     * @param delegate handles the calls that no stream serves
+     * @param delegate handles the calls that no view serves
+     * @param inScope whether this agent should stream the service of a query
      * @param datacenter this agent's datacenter
-     * @param times the wait times of blocking queries
      * @param random must be thread-safe
+     * @param memory bounds all views together
      */
     public StreamedHealth(
             Router delegate,
-            Dialer dialer,
-            Destination servers,
-            String datacenter,
-            QueryTimes times,
-            Timers timers,
-            RandomGenerator random,
-            GrpcObserver observer) {
-        this(
-                delegate,
-                new ServerStreams(dialer, servers, observer),
-                datacenter,
-                times,
-                timers,
-                random,
-                HeapPool.of(HeapShare.FOLLOWED_SERVICES));
-    }
-
-    /** @param memory bounds all views together; services that do not fit are read with ordinary queries */
-    StreamedHealth(
-            Router delegate,
-            ServerStreams streams,
+            Subscriptions streams,
+            Predicate<ServiceSpecificRequest> inScope,
             String datacenter,
             QueryTimes times,
             Timers timers,
@@ -115,8 +85,9 @@ public final class StreamedHealth implements Router, AutoCloseable {
             HeapPool memory) {
         this.delegate = delegate;
         this.streams = streams;
+        this.inScope = inScope;
         this.memory = memory;
-        this.context = new HealthView.Context(streams, memory, timers, random, new InstanceInterner());
+        this.context = new HealthView.Context(datacenter, streams, memory, timers, random, new InstancePool(memory));
         this.datacenter = datacenter;
         this.times = times;
         this.timers = timers;
@@ -130,10 +101,6 @@ public final class StreamedHealth implements Router, AutoCloseable {
         if (request instanceof ServiceSpecificRequest serviceRequest
                 && method.name().equals(HealthMethods.SERVICE_NODES.name())
                 && canStream(serviceRequest)) {
-            if (!serviceRequest.peerName().isEmpty()) {
-                // Views hold only local services. Consul streams a peer's too, and clients see that in a header.
-                return new MarkedReads(delegate).call(method, request, caller);
-            }
             return (Reply<RpcResponse<R>>) (Reply<?>) read(serviceRequest, caller);
         }
         return delegate.call(method, request, caller);
@@ -148,18 +115,13 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return (options.minQueryIndex() != 0 || options.useCache())
                 && !options.requireConsistent()
                 && options.minAppliedIndex() == null
+                && options.at() == null
                 && canFollow(serviceRequest);
     }
 
     /** Returns whether a view can hold the instances that a query selects from, whatever its consistency mode. */
     boolean canFollow(ServiceSpecificRequest serviceRequest) {
-        return isStreamable(serviceRequest)
-                && (serviceRequest.datacenter().isEmpty()
-                        || serviceRequest.datacenter().equals(datacenter))
-                && !closed
-                && disabledUntil - System.nanoTime() <= 0
-                && serviceRequest.serviceName().length() <= Subscribe.MAX_NAME_LENGTH
-                && serviceRequest.options().token().length() <= Subscribe.MAX_NAME_LENGTH;
+        return isStreamable(serviceRequest) && !closed && inScope.test(serviceRequest);
     }
 
     /** Returns whether Consul would stream this query if it were blocking or cached. */
@@ -178,13 +140,13 @@ public final class StreamedHealth implements Router, AutoCloseable {
         } catch (RpcException rejected) {
             return Reply.failed(rejected);
         }
-        Duration wait = options.minQueryIndex() == 0 ? FIRST_SNAPSHOT_TIMEOUT : jitteredWait(options);
+        Duration wait = options.minQueryIndex() == 0 ? FIRST_SNAPSHOT_TIMEOUT : times.of(options.maxQueryTime());
         long deadline = System.nanoTime() + wait.toNanos();
-        ViewKey key = ViewKey.of(serviceRequest);
+        ViewKey key = ViewKey.of(serviceRequest, datacenter);
         // Retry once if the view has just ended. If a new view ends too, no server is available.
         for (int attempt = 0; attempt < 2; attempt++) {
             HealthView view = view(key);
-            if (view == null || HealthView.TOO_LARGE.equals(view.endStatus())) {
+            if (view == null || isLasting(view.endStatus())) {
                 break;
             }
             HealthReader reader = new HealthReader(
@@ -192,7 +154,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
                     matching,
                     index -> fallbackQuery(serviceRequest, index, caller, deadline),
                     view::remove);
-            if (view.add(reader, wait)) {
+            if (view.add(reader, jittered(wait))) {
                 return reader.reply();
             }
             remove(key, view);
@@ -201,8 +163,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     /** Adds up to a sixteenth of jitter, as servers do, so that readers do not return together. */
-    private Duration jitteredWait(QueryOptions options) {
-        Duration wait = times.of(options.maxQueryTime());
+    private Duration jittered(Duration wait) {
         return wait.plusNanos((long) (random.nextDouble() * wait.toNanos() / JITTER_FRACTION));
     }
 
@@ -213,14 +174,14 @@ public final class StreamedHealth implements Router, AutoCloseable {
         if (existing != null) {
             return existing;
         }
-        if (views.size() >= MAX_VIEWS || !memory.tryReserve(key.bytes())) {
+        if (views.size() >= MAX_VIEWS || key.hasOverlongName() || !memory.tryReserve(key.bytes())) {
             return null;
         }
         HealthView created = new HealthView(
                 context,
-                key.request(datacenter),
+                key,
                 () -> query(key, UnaryOperator.identity()),
-                (state, bytes) -> listener.streamed(key, state, bytes),
+                state -> listener.accept(key, state),
                 (view, status) -> ended(key, view, status));
         HealthView other = views.putIfAbsent(key, created);
         if (other != null) {
@@ -231,8 +192,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return created;
     }
 
-    /** Sets the listener. Call this before the first read. */
-    void onState(StateListener stateListener) {
+    /** Sets the listener that gets each new state of a view before any reader does. Call this before the first read. */
+    void onState(BiConsumer<ViewKey, KnownInstances> stateListener) {
         listener = stateListener;
     }
 
@@ -253,7 +214,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     }
 
     InstanceInterner interner() {
-        return context.interner();
+        return interner;
     }
 
     boolean isClosed() {
@@ -266,21 +227,23 @@ public final class StreamedHealth implements Router, AutoCloseable {
         }
     }
 
+    /** Returns whether a new view would end in the same way. The ended one then stays until the next sweep. */
+    private static boolean isLasting(@Nullable Status end) {
+        return end != null
+                && (end.code() == Code.UNIMPLEMENTED
+                        || end.equals(HealthView.TOO_LARGE)
+                        || end.equals(HealthView.INCOMPLETE));
+    }
+
     private void ended(ViewKey key, HealthView view, Status status) {
-        if (status.equals(HealthView.TOO_LARGE)) {
-            // The view stays until the next sweep, so that not every read downloads the snapshot again.
-            LOG.atWarn()
-                    .addKeyValue("service", key.service())
-                    .log("streamed services use an eighth of the heap; using blocking queries for this one");
+        if (!isLasting(status)) {
+            remove(key, view);
             return;
         }
-        remove(key, view);
-        if (status.code() == Code.UNIMPLEMENTED) {
-            LOG.atInfo()
-                    .addKeyValue("reason", status.message())
-                    .log("servers do not support streaming; using blocking queries");
-            disabledUntil = System.nanoTime() + UNSUPPORTED_RETRY_DELAY.toNanos();
-        }
+        (status.code() == Code.UNIMPLEMENTED ? LOG.atDebug() : LOG.atWarn())
+                .addKeyValue("service", key.service())
+                .addKeyValue("reason", status.message())
+                .log("cannot stream a service; using blocking queries");
     }
 
     /** Sends an ordinary query for the reader's remaining time. */

@@ -444,7 +444,7 @@ final class DnsFallbackTest {
         address = "10.0.0.2";
         KnownInstances state = new KnownInstances(
                 2, new InstanceSet(instancesAt(address), 0), HeapPool.of(HeapShare.FOLLOWED_SERVICES, 0));
-        copies.streamed(new ViewKey("Web", false, TOKEN), state, 100);
+        copies.streamed(new ViewKey("Web", false, TOKEN), state);
         setAll(Health.KILLED);
 
         assertThat(resolve("web", 300)).isEqualTo("10.0.0.2");

@@ -202,6 +202,7 @@ final class LocalReadsTest {
         streams = new StreamedHealth(
                 seen.observing(recording),
                 new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), () -> address),
+                _ -> true,
                 "dc1",
                 QueryTimes.DEFAULT,
                 timers,
@@ -214,7 +215,7 @@ final class LocalReadsTest {
                 clock,
                 timers,
                 random);
-        streams.onState((key, state, _) -> seen.note(key, state.index(), state.instances()));
+        streams.onState((key, state) -> seen.note(key, state.index(), state.instances()));
         local = new LocalReads(
                 streams,
                 _ -> Reply.of(Objects.requireNonNull(consulContact)),

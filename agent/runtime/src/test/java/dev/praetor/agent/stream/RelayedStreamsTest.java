@@ -66,13 +66,13 @@ final class RelayedStreamsTest {
     void storesNothingForAnUnknownDatacenter() {
         try (Loops loops = Loops.create(1)) {
             RelayedStreams relay = new RelayedStreams(
-                    (_, local) -> local.end(Status.OK),
                     "dc1",
                     _ -> () -> {
                         throw new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, "No path to datacenter");
                     },
+                    _ -> false,
                     new Dialer(loops, TransportSecurity.PLAIN));
-            relay.call(subscription("nowhere"), responder);
+            relay.around((_, local) -> local.end(Status.OK)).call(subscription("nowhere"), responder);
             assertThat(statuses).containsExactly(new Status(Code.FAILED_PRECONDITION, "No path to datacenter"));
             assertThat(relay.datacenters()).isEmpty();
         }

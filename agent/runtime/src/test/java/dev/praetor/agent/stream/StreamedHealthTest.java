@@ -18,6 +18,7 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.GrpcLimits;
 import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.grpc.registry.ServerMethods;
+import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -59,6 +60,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client agent that streams service health from a server with scripted events. */
@@ -79,6 +81,11 @@ final class StreamedHealthTest {
     private final Queue<Query> queries = new ConcurrentLinkedQueue<>();
     private volatile boolean reachable = true;
     private volatile RuntimeException noServer = new RpcException(NO_SERVERS);
+    private final Queue<byte[]> requests = new ConcurrentLinkedQueue<>();
+    private String datacenter = "";
+    private String peer = "";
+    private String token = "";
+    private ServerAddress server;
     private ServerPort port;
     private StreamedHealth health;
 
@@ -86,12 +93,15 @@ final class StreamedHealthTest {
     void start() throws IOException {
         GrpcPort grpc = new GrpcPort(
                 new dev.praetor.grpc.Methods.Builder()
-                        .add(ServerMethods.SUBSCRIBE, (_, responder) -> subscriptions.add(responder))
+                        .add(ServerMethods.SUBSCRIBE, (request, responder) -> {
+                            requests.add(MessageWriter.frame(request.message()));
+                            subscriptions.add(responder);
+                        })
                         .build(),
                 GrpcLimits.DEFAULT);
         PortServices services = new PortServices((_, _, _) -> Reply.of(new byte[0])).takeover(PortProtocol.GRPC, grpc);
         port = new ServerPort(loops, services, () -> PortLimits.DEFAULT, TransportSecurity.PLAIN, RpcObserver.NONE);
-        ServerAddress server = new ServerAddress("dc1", "s1", port.bind(new InetSocketAddress("127.0.0.1", 0)), false);
+        server = new ServerAddress("dc1", "s1", port.bind(new InetSocketAddress("127.0.0.1", 0)), false);
         ServerStreams streams = new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), () -> {
             if (!reachable) {
                 throw noServer;
@@ -106,7 +116,15 @@ final class StreamedHealthTest {
                 return reply;
             }
         };
-        health = new StreamedHealth(servers, streams, "dc1", QueryTimes.DEFAULT, timers, new Random(1), memory);
+        health = new StreamedHealth(
+                new SharedQueries(servers, _ -> true, QueryTimes.DEFAULT, new ManualClock()),
+                streams,
+                _ -> true,
+                "dc1",
+                QueryTimes.DEFAULT,
+                timers,
+                new Random(1),
+                memory);
     }
 
     @AfterEach
@@ -121,10 +139,13 @@ final class StreamedHealthTest {
     private CompletableFuture<Object> read(String service, long index, boolean cache) {
         ServiceSpecificRequest request = new ServiceSpecificRequestBuilder()
                 .serviceName(service)
+                .datacenter(datacenter)
+                .peerName(peer)
                 .options(new QueryOptionsBuilder()
                         .minQueryIndex(index)
                         .maxQueryTime(WAIT)
                         .useCache(cache)
+                        .token(token)
                         .build())
                 .build();
         CompletableFuture<Object> result = new CompletableFuture<>();
@@ -251,15 +272,78 @@ final class StreamedHealthTest {
     }
 
     @Test
-    void aServiceOverTheMemoryLimitIsReadWithBlockingQueries() {
+    void aServiceOverTheMemoryLimitIsReadWithOneSharedQuery() {
         CompletableFuture<Object> first = read("db", 1, false);
         snapshot(
-                10, IntStream.range(0, 100).mapToObj(id -> id + "x".repeat(500)).toArray(String[]::new));
+                10,
+                IntStream.range(0, 100).mapToObj(id -> id + "x".repeat(1500)).toArray(String[]::new));
         assertThat(next(queries).request().options().minQueryIndex()).isEqualTo(1);
-        assertThat(read("db", 2, false)).isNotDone();
+        for (int watcher = 0; watcher < 20; watcher++) {
+            assertThat(read("db", 2, false)).isNotDone();
+        }
         assertThat(queries).hasSize(1);
         assertThat(first).isNotDone();
         assertThat(memory.reserved()).isLessThan(10_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dc1, ''", "dc2, ''", "dc1, acme"})
+    void watchersShareOneStreamWhereverTheServiceIs(String inDatacenter, String ofPeer) {
+        datacenter = inDatacenter;
+        peer = ofPeer;
+        subscribeToDb();
+        assertThat(read("db", 2, false)).isCompletedWithValue(List.of("db1"));
+        assertThat(read("db", 0, true)).isCompletedWithValue(List.of("db1"));
+        assertThat(requests).containsExactly(MaterializedInstances.request("db", false, peer, "", datacenter));
+        assertThat(queries).isEmpty();
+
+        datacenter = "dc3";
+        assertThat(read("db", 1, false)).isNotDone();
+    }
+
+    @Test
+    void aServerStreamsFromAnotherDatacenterWithoutItsLocalTokens() {
+        health.close();
+        RelayedStreams relay = new RelayedStreams(
+                "dc1", _ -> () -> server, "local"::equals, new Dialer(loops, TransportSecurity.PLAIN));
+        health = new StreamedHealth(health, relay, _ -> true, "dc1", QueryTimes.DEFAULT, timers, new Random(1), memory);
+        datacenter = "dc2";
+        token = "local";
+        subscribeToDb();
+        token = "global";
+        subscribeToDb();
+        assertThat(requests)
+                .containsExactly(
+                        MaterializedInstances.request("db", false, "", "dc2"),
+                        MaterializedInstances.request("db", false, "global", "dc2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UNIMPLEMENTED", "UNAUTHENTICATED", "FAILED_PRECONDITION"})
+    void aQueryDecidesWhenAnotherDatacenterEndsTheStream(Code code) {
+        datacenter = "dc2";
+        Responder stream = subscribeToDb();
+        CompletableFuture<Object> blocking = read("db", 10, false);
+        stream.end(new Status(code, "no stream"));
+        next(queries).reply().fail(new RpcException("No path to datacenter"));
+        assertThat(blocking.join()).isEqualTo("No path to datacenter");
+
+        datacenter = "";
+        subscribeToDb();
+    }
+
+    @Test
+    void aRestartedStreamNeedsNoMemoryForUnchangedInstances() {
+        String[] ids =
+                IntStream.range(0, 40).mapToObj(id -> id + "x".repeat(1500)).toArray(String[]::new);
+        CompletableFuture<Object> first = read("db", 1, false);
+        Responder stream = snapshot(10, ids);
+        first.join();
+        assertThat(memory.reserved()).isGreaterThan(memory.limit() / 2);
+        CompletableFuture<Object> second = read("db", 10, false);
+        stream.end(new Status(Code.UNAVAILABLE, "shutting down"));
+        snapshot(11, ids);
+        assertThat(second.join()).isEqualTo(first.join());
     }
 
     @Test
@@ -278,14 +362,13 @@ final class StreamedHealthTest {
                 new Dialer(loops, TransportSecurity.PLAIN),
                 () -> new ServerAddress("dc1", "s" + calls.getAndIncrement() % 2, address, false))) {
             for (int count = 0; count < 6; count++) {
-                streams.call(
-                        ServerMethods.SUBSCRIBE, new ViewKey("web", false, "").request("dc1"), new ResponseListener() {
-                            @Override
-                            public void message(byte[] message) {}
+                streams.subscribe(new ViewKey("web", false, "").request("dc1"), new ResponseListener() {
+                    @Override
+                    public void message(byte[] message) {}
 
-                            @Override
-                            public void ended(Status status) {}
-                        });
+                    @Override
+                    public void ended(Status status) {}
+                });
                 next(subscriptions);
             }
             assertThat(port.connectionsOf(address.getAddress())).isEqualTo(2);
@@ -316,7 +399,7 @@ final class StreamedHealthTest {
                                 return new PendingReply<>();
                             }
                         })) {
-            streams.call(ServerMethods.SUBSCRIBE, new ViewKey("web", false, "").request("dc1"), new ResponseListener() {
+            streams.subscribe(new ViewKey("web", false, "").request("dc1"), new ResponseListener() {
                 @Override
                 public void message(byte[] message) {}
 

@@ -44,8 +44,8 @@ final class EventWriter {
 
     private static Event event(@Unsigned long index, Change change, double threshold) {
         ServiceHealthUpdate update = change.removed()
-                ? new ServiceHealthUpdate(SubscribeProto.DEREGISTER, deregistered(change.instance()), 0)
-                : new ServiceHealthUpdate(SubscribeProto.REGISTER, change.instance(), 0);
+                ? new ServiceHealthUpdate(SubscribeProto.DEREGISTER, deregistered(change.instance()))
+                : new ServiceHealthUpdate(SubscribeProto.REGISTER, change.instance());
         return new Event(index, null, null, null, update, threshold);
     }
 

@@ -11,6 +11,7 @@ import dev.praetor.model.wire.Unsigned;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -20,35 +21,56 @@ import java.util.function.UnaryOperator;
  */
 public final class MaterializedInstances {
 
-    /** The names of an instance, ordered as in query results. */
-    private record Key(String node, String serviceId) {
+    /** Lets several subscriptions share their instances. */
+    public interface Store {
 
-        private static final Comparator<Key> ORDER =
-                Comparator.comparing(Key::node).thenComparing(Key::serviceId);
-
-        /** Returns the instance's identity. Consul's servers send no removal when a name changes only its case. */
-        Key folded() {
-            return new Key(node.toLowerCase(Locale.ROOT), serviceId.toLowerCase(Locale.ROOT));
+        /** Returns an equal instance to keep instead of a decoded one. */
+        default CheckServiceNode retain(CheckServiceNode instance) {
+            return instance;
         }
+
+        /** Takes back a result of {@link #retain}. */
+        default void release(CheckServiceNode instance) {}
     }
 
-    /** An instance and the size in bytes of the event that it came from. */
-    private record Entry(Key names, CheckServiceNode instance, int encodedSize) {}
+    /** The order of query results. */
+    private static final Comparator<CheckServiceNode> ORDER = byNames(UnaryOperator.identity());
 
-    private final TreeMap<Key, Entry> instances = new TreeMap<>(Key.ORDER);
-    private final UnaryOperator<CheckServiceNode> interner;
-    private long encodedSize;
+    /** Ignores case, because Consul's servers send no removal when a name changes only its case. */
+    private static final Comparator<CheckServiceNode> IDENTITY = byNames(name -> name.toLowerCase(Locale.ROOT));
+
+    /** Longer events contain an instance. In bytes. */
+    private static final int MAX_MARKER_BYTES = 32;
+
+    private final TreeMap<CheckServiceNode, CheckServiceNode> instances = new TreeMap<>(IDENTITY);
+    private final Store store;
     private @Unsigned long index;
     private boolean complete;
     private double threshold;
 
     public MaterializedInstances() {
-        this(UnaryOperator.identity());
+        this(new Store() {});
     }
 
-    /** @param interner returns an equal instance to keep instead of a decoded one */
-    public MaterializedInstances(UnaryOperator<CheckServiceNode> interner) {
-        this.interner = interner;
+    public MaterializedInstances(Store store) {
+        this.store = store;
+    }
+
+    private static Comparator<CheckServiceNode> byNames(UnaryOperator<String> spelling) {
+        return Comparator.<CheckServiceNode, String>comparing(each ->
+                        spelling.apply(Objects.requireNonNull(each.node()).node()))
+                .thenComparing(each ->
+                        spelling.apply(Objects.requireNonNull(each.service()).id()));
+    }
+
+    /** Returns whether an event marks the end of a snapshot, without decoding any instance. */
+    public static boolean endsSnapshot(byte[] event) {
+        try {
+            return event.length <= MAX_MARKER_BYTES
+                    && SubscribeProto.EVENT.decode(event).endOfSnapshot() != null;
+        } catch (BadMessageException malformed) {
+            return false;
+        }
     }
 
     /**
@@ -99,36 +121,38 @@ public final class MaterializedInstances {
         } else if (event.endOfSnapshot() != null) {
             complete = event.endOfSnapshot();
         } else if (event.newSnapshotToFollow() != null) {
-            instances.clear();
-            encodedSize = 0;
-            complete = false;
+            clear();
         }
     }
 
     private void apply(ServiceHealthUpdate update) {
-        int size = update.encodedSize();
+
         boolean removed = update.op() != SubscribeProto.REGISTER;
         CheckServiceNode instance = update.checkServiceNode();
         if (instance == null || instance.node() == null || instance.service() == null) {
             throw new BadMessageException("service health event without an instance");
         }
-        Key key = new Key(instance.node().node(), instance.service().id());
-        Key identity = key.folded();
-        Entry previous = instances.get(identity);
-        if (!removed) {
-            instances.put(identity, new Entry(key, interner.apply(instance), size));
-        } else if (previous != null && previous.names().equals(key)) {
-            instances.remove(identity);
-        } else {
+        CheckServiceNode previous = instances.get(instance);
+        if (removed && (previous == null || ORDER.compare(previous, instance) != 0)) {
             // The removal of an old spelling may follow the registration of the new one.
             return;
         }
-        encodedSize += (removed ? 0 : size) - (previous == null ? 0 : previous.encodedSize());
+        // A put alone would keep the previous instance as the key.
+        instances.remove(instance);
+        if (!removed) {
+            CheckServiceNode kept = store.retain(instance);
+            instances.put(kept, kept);
+        }
+        if (previous != null) {
+            store.release(previous);
+        }
     }
 
-    /** Returns the size in bytes of the events that the current instances came from. */
-    public long encodedSize() {
-        return encodedSize;
+    /** Releases all instances. */
+    public void clear() {
+        instances.values().forEach(store::release);
+        instances.clear();
+        complete = false;
     }
 
     /** Returns the service's protect threshold, or 0 if it has none or the server does not send it. */
@@ -143,9 +167,6 @@ public final class MaterializedInstances {
 
     /** Returns the current instances, sorted by node and service ID. */
     public List<CheckServiceNode> instances() {
-        return instances.values().stream()
-                .sorted(Comparator.comparing(Entry::names, Key.ORDER))
-                .map(Entry::instance)
-                .toList();
+        return instances.values().stream().sorted(ORDER).toList();
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.grpc.subscribe;
 
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
+import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.grpc.Method;
 import dev.praetor.grpc.Request;
@@ -19,6 +20,7 @@ import dev.praetor.state.interest.Query;
 import dev.praetor.state.mesh.TerminatingGateways;
 import dev.praetor.state.table.Scope;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +70,22 @@ public final class Subscribe implements Method {
     public static String datacenterOf(byte[] message) {
         SubscribeRequest request = SubscribeRequest.read(message);
         return request.lengthError() == null ? request.datacenter() : "";
+    }
+
+    /** Returns the framed request for another datacenter. As in an RPC, a local token is removed. */
+    public static byte[] forwarded(byte[] message, Predicate<String> isLocalToken) {
+        SubscribeProto.RawRequest raw = SubscribeProto.REQUEST.decode(message);
+        return isLocalToken.test(raw.token())
+                ? SubscribeProto.REQUEST.frame(new SubscribeProto.RawRequest(
+                        raw.topic(),
+                        raw.key(),
+                        "",
+                        raw.index(),
+                        raw.datacenter(),
+                        raw.peerName(),
+                        raw.wildcardSubject(),
+                        raw.namedSubject()))
+                : MessageWriter.frame(message);
     }
 
     @Override

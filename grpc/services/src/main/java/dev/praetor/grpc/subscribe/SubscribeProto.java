@@ -44,10 +44,7 @@ public final class SubscribeProto {
         }
     }
 
-    /**
-     * @param encodedSize the size in bytes of a decoded update; ignored when encoding
-     */
-    record ServiceHealthUpdate(int op, @Nullable CheckServiceNode checkServiceNode, int encodedSize) {}
+    record ServiceHealthUpdate(int op, @Nullable CheckServiceNode checkServiceNode) {}
 
     record EventBatch(List<Event> events) {}
 
@@ -112,7 +109,6 @@ public final class SubscribeProto {
             FILE.message("ServiceHealthUpdate", ServiceHealthUpdate.class, fields -> {
                 fields.field(1, "Op", CATALOG_OP);
                 fields.field(2, "CheckServiceNode", CHECK_SERVICE_NODE).nullable();
-                fields.sizeIn("encodedSize");
             });
 
     private static final MessageType<EventBatch> EVENT_BATCH =

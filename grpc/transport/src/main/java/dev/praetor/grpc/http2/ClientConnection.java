@@ -140,6 +140,7 @@ public final class ClientConnection {
                 Http2Headers headers = requestHeaders(method);
                 metadata.forEach(headers::add);
                 streamId = client.request(headers, request, this);
+                client.enlargeWindows(streamId);
             }
         }
 
