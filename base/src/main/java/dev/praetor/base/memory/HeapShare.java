@@ -34,6 +34,7 @@ public enum HeapShare {
     LAST_DNS_RESULTS(Kind.CACHE, 16, 0, 32, "the DNS results that a client agent keeps for an outage"),
     ENCODED_RESULTS(Kind.CACHE, 8, 0, 64, "encoded results shared between readers"),
     IDLE_VIEWS(Kind.CACHE, 8, "query results without a waiting reader"),
+    SENT_INSTANCES(Kind.CACHE, 16, "the results that a server has just sent to event streams on other agents"),
     AUTHORIZERS(Kind.CACHE, 8, 16, 0, "resolved tokens, parsed policies and authorizers"),
     REMOTE_ACLS(Kind.CACHE, 16, "tokens, roles or policies from other servers"),
 

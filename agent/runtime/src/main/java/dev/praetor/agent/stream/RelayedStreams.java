@@ -41,10 +41,7 @@ public final class RelayedStreams implements Subscriptions {
      * @param isLocalToken whether a token must not leave this datacenter
      */
     public RelayedStreams(
-            String datacenter,
-            Function<String, Destination> servers,
-            Predicate<String> isLocalToken,
-            Dialer dialer) {
+            String datacenter, Function<String, Destination> servers, Predicate<String> isLocalToken, Dialer dialer) {
         this.datacenter = datacenter;
         this.servers = servers;
         this.isLocalToken = isLocalToken;

@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint.follow;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.catalog.AllHealthRequest;
@@ -30,6 +31,8 @@ import dev.praetor.server.endpoint.kv.KvsGet;
 import dev.praetor.server.endpoint.kv.KvsList;
 import dev.praetor.server.module.ServerContext;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,7 @@ final class Follow implements ServiceMethod<FollowRequest, FollowResponse> {
     private final KvsList keys;
     private final HealthServiceNodes service;
     private final AllHealth health;
+    private final SentInstances sent;
 
     private record Rows(
             @Nullable List<DirEntry> entries,
@@ -60,16 +64,22 @@ final class Follow implements ServiceMethod<FollowRequest, FollowResponse> {
             this(entries, nodes, Overlap.NONE, meta, encodings);
         }
 
-        Rows withoutOverlap(Rows known) {
+        Rows withoutOverlap(Rows known, boolean withRuns) {
             if (entries != null && known.entries != null) {
                 Overlap common = Overlap.of(known.entries, entries);
                 return new Rows(common.middle(entries), null, common, meta, encodings);
             }
             if (nodes != null && known.nodes != null) {
-                Overlap common = Overlap.of(known.nodes, nodes);
+                Overlap common =
+                        withRuns ? Overlap.withRuns(known.nodes, nodes, Rows::name) : Overlap.of(known.nodes, nodes);
                 return new Rows(null, common.middle(nodes), common, meta, encodings);
             }
             return this;
+        }
+
+        private static String name(CheckServiceNode instance) {
+            return Objects.requireNonNull(instance.node()).node() + "/"
+                    + Objects.requireNonNull(instance.service()).id();
         }
 
         static Rows ofKeys(RpcResponse<IndexedDirEntries> read) {
@@ -89,6 +99,7 @@ final class Follow implements ServiceMethod<FollowRequest, FollowResponse> {
                 context.consensus(), context.watches(), context.settings().acl().keyList());
         service = new HealthServiceNodes(
                 context.watches(), new DistanceSorter(context.consensus(), context.datacenter()));
+        sent = new SentInstances(context.timers());
         health = new AllHealth(context.watches());
     }
 
@@ -106,22 +117,38 @@ final class Follow implements ServiceMethod<FollowRequest, FollowResponse> {
         }
         Reply<Rows> read = samePermissions && request.omitOverlap()
                 ? readChange(request, permissions)
-                : read(target, request.options(), samePermissions ? permissions : permissions.asNonBlocking());
+                : read(target, request.options(), samePermissions ? permissions : permissions.asNonBlocking())
+                        .map(rows -> toSend(rows, null, request, permissions));
         return read.map(rows -> samePermissions && rows.meta().index() == request.knownIndex()
                 ? response(FollowResponse.UNCHANGED, Rows.none(rows.meta()), permissions)
                 : response(FollowResponse.ROWS, rows, permissions));
     }
 
-    /**
-     * Waits for the next result and omits the rows that the caller already has. Those are known only if the current
-     * result has the caller's index; otherwise the current result is returned in full.
-     */
+    /** Waits for the next result, and omits the rows that the caller is known to have. */
     private Reply<Rows> readChange(FollowRequest request, Permissions permissions) {
         return read(request.target(), request.options(), permissions.asNonBlocking())
                 .then(current -> current.meta().index() == request.knownIndex()
                         ? read(request.target(), request.options(), permissions)
-                                .map(next -> next.withoutOverlap(current))
-                        : Reply.of(current));
+                                .map(next -> toSend(next, current, request, permissions))
+                        : Reply.of(toSend(current, null, request, permissions)));
+    }
+
+    /** @param known the caller's rows, or null if the current result no longer has them */
+    private Rows toSend(Rows rows, @Nullable Rows known, FollowRequest request, Permissions permissions) {
+        if (request.omitRuns() == null || rows.nodes() == null) {
+            return known == null ? rows : rows.withoutOverlap(known, false);
+        }
+        String fingerprint = permissions.authorizer().fingerprint();
+        LongFunction<SentInstances.Key> at = index ->
+                new SentInstances.Key(request.target(), request.options().filter(), fingerprint, index);
+        List<CheckServiceNode> base = known != null ? known.nodes() : sent.get(at.apply(request.knownIndex()));
+        if (base == null || !fingerprint.equals(request.knownPermissions())) {
+            sent.put(at.apply(rows.meta().index()), rows.nodes(), List.of());
+            return rows;
+        }
+        Rows change = rows.withoutOverlap(new Rows(null, base, rows.meta(), Encodings.NONE), true);
+        sent.put(at.apply(rows.meta().index()), rows.nodes(), Lists.orEmpty(change.nodes()));
+        return change;
     }
 
     private Reply<RpcResponse<FollowResponse>> resume(FollowRequest request, Permissions permissions) {

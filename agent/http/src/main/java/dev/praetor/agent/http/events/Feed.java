@@ -169,6 +169,7 @@ final class Feed<R> {
                 known == null ? 0 : known.index(),
                 known == null ? "" : known.response().permissions(),
                 known != null && !known.isShared() && options.minQueryIndex() != 0,
+                known == null || !known.isShared() ? true : null,
                 resumeFrom,
                 options);
         return tools.call(HistoryMethods.FOLLOW, request, caller);
