@@ -16,6 +16,7 @@ import java.time.Duration;
  * @param lookback how old an event may be that such a receiver sends, because the agent may have missed it
  * @param processSecret a random value that identifies the agent's process; empty from 0.5.0
  * @param admittedIndex the status index of the last response that admitted this process, or 0
+ * @param voucher from the last response; empty before 0.7.0
  */
 @GoStruct("HeartbeatRequest")
 public record HeartbeatRequest(
@@ -27,6 +28,7 @@ public record HeartbeatRequest(
         Duration lookback,
         String processSecret,
         @Unsigned long admittedIndex,
+        String voucher,
         @Inline WriteRequest writeRequest)
         implements AddressedWrite {
 

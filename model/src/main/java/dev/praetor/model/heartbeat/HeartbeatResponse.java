@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param pending whether the servers have yet to check that no other process sends this agent's heartbeats
  * @param tokenError why the heartbeat's token is rejected although the heartbeat counts; otherwise empty
  * @param tokenGrace how much longer heartbeats with a rejected token count
+ * @param voucher shows any server of the datacenter that this process's token was verified; may be empty
  */
 @GoStruct("HeartbeatResponse")
 public record HeartbeatResponse(
@@ -32,26 +33,11 @@ public record HeartbeatResponse(
         @Nullable List<RelayedEvent> events,
         boolean pending,
         String tokenError,
-        Duration tokenGrace) {
+        Duration tokenGrace,
+        String voucher) {
 
     /** Returns whether the leader tracks the agent, and the receiver is the process that holds its node. */
     public boolean admits() {
         return status == HeartbeatAgent.ALIVE && !pending;
-    }
-
-    public HeartbeatResponse withTokenError(String error, Duration grace) {
-        return new HeartbeatResponse(
-                status,
-                statusIndex,
-                cutOff,
-                timeout,
-                members,
-                serversHash,
-                servers,
-                cursor,
-                events,
-                pending,
-                error,
-                grace);
     }
 }

@@ -33,6 +33,7 @@ record AgentRules(String datacenter, Consensus consensus, AllMembers members, Bo
         if (Stream.of(
                         request.datacenter(),
                         request.processSecret(),
+                        request.voucher(),
                         agent.name(),
                         agent.id(),
                         agent.address(),

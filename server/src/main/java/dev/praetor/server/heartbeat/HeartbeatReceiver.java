@@ -394,7 +394,8 @@ final class HeartbeatReceiver {
                 events.missedBy(key, request, now),
                 pending,
                 "",
-                Duration.ZERO);
+                Duration.ZERO,
+                "");
     }
 
     /** Forgets all agents without reporting them as failed. Those with a held call are told to send a new heartbeat. */

@@ -4,8 +4,10 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
+import dev.praetor.model.heartbeat.HeartbeatResponseBuilder;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
@@ -29,16 +31,33 @@ record HeartbeatTokens(ServerContext context, VerifiedAgents verified, Supplier<
 
     /** Runs {@code receive} if the heartbeat may count, and fails otherwise. */
     Reply<HeartbeatResponse> guard(HeartbeatRequest request, Supplier<Reply<HeartbeatResponse>> receive) {
-        boolean isCovered = context.members().isAlive(request.agent()) && verified.covers(request, now());
+        boolean isCovered =
+                context.members().isAlive(request.agent()) && (verified.covers(request, now()) || redeem(request));
         return (isCovered ? recheck(request) : check(request))
                 .then(verdict -> receive.get().map(response -> finish(request, verdict, response)));
+    }
+
+    private boolean redeem(HeartbeatRequest request) {
+        long rowIndex =
+                HeartbeatAgent.indexOf(context.members().row(request.agent().name()));
+        if (Vouchers.isValid(context.consensus().snapshot(), request, rowIndex)) {
+            verified.addVouched(request, now());
+        }
+        return verified.covers(request, now());
     }
 
     private HeartbeatResponse finish(HeartbeatRequest request, Verdict verdict, HeartbeatResponse response) {
         if (verdict.isNew() && response.admits()) {
             verified.add(request, now());
         }
-        return response.withTokenError(verdict.grace().error(), verdict.grace().remaining());
+        return HeartbeatResponseBuilder.from(response)
+                .tokenError(verdict.grace().error())
+                .tokenGrace(verdict.grace().remaining())
+                .voucher(
+                        response.admits() && verified.hasAcceptedToken(request)
+                                ? Vouchers.issue(context.consensus().snapshot(), request, response.statusIndex())
+                                : "")
+                .build();
     }
 
     private Reply<Verdict> check(HeartbeatRequest request) {

@@ -13,12 +13,14 @@ import dev.praetor.model.heartbeat.AgentReports;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatAgentsUpdate;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
+import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.server.clock.RunningTime;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.heartbeat.HeartbeatStateModule;
+import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.TableReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,12 +173,14 @@ final class LivenessTask implements LeaderTask {
     private void tick(Term current) {
         List<HeartbeatAgent> changes;
         List<Waiter> finished;
+        boolean isReapDue;
         synchronized (this) {
             if (!current.equals(term)) {
                 return;
             }
             current.ticking = false;
             keepTicking(current);
+            isReapDue = current.time.now() >= current.nextReap;
             changes = evaluate(current);
             finished = current.waiters.stream()
                     .filter(waiter -> current.liveness.isSettled(waiter.name()))
@@ -184,6 +188,20 @@ final class LivenessTask implements LeaderTask {
             current.waiters.removeIf(waiter -> current.liveness.isSettled(waiter.name()));
         }
         finished.forEach(waiter -> waiter.reply().complete(Outcome.done()));
+        // Checked periodically, because a restore may remove the key.
+        SystemMetadataRequest key = isReapDue && context.settings().acl().enabled()
+                ? Vouchers.createKey(context.consensus().snapshot())
+                : null;
+        if (key != null) {
+            new LeaderWrites(context.consensus())
+                    .write(
+                            current.number,
+                            SystemStateModule.SYSTEM_METADATA,
+                            key,
+                            LOG,
+                            "failed to store the heartbeat key",
+                            _ -> {});
+        }
         if (!changes.isEmpty()) {
             new LeaderWrites(context.consensus())
                     .write(

@@ -39,6 +39,9 @@ final class VerifiedAgents {
 
         String error = "";
 
+        /** Whether only a voucher shows that the token was valid. A rejection then starts no grace period. */
+        boolean vouched;
+
         Entry(HeartbeatRequest request, long now) {
             process = processDigest(request);
             token = tokenDigest(request);
@@ -59,11 +62,11 @@ final class VerifiedAgents {
     private final Map<String, Entry> entries = new HashMap<>();
 
     /** Covers all details, so that a process with a rejected token cannot change its row. */
-    private static byte[] processDigest(HeartbeatRequest request) {
+    static byte[] processDigest(HeartbeatRequest request) {
         return digest(request.agent() + " " + request.processSecret());
     }
 
-    private static byte[] tokenDigest(HeartbeatRequest request) {
+    static byte[] tokenDigest(HeartbeatRequest request) {
         return digest(request.agent().id() + " " + request.agent().address() + " "
                 + request.writeRequest().token());
     }
@@ -79,6 +82,16 @@ final class VerifiedAgents {
     /** Notes that a heartbeat with a valid token came from the process that holds its node. */
     synchronized void add(HeartbeatRequest request, long now) {
         entries.put(key(request), new Entry(request, now));
+    }
+
+    /** Notes a process with a valid voucher, unless this server has seen its token rejected. */
+    synchronized void addVouched(HeartbeatRequest request, long now) {
+        Entry known = entries.get(key(request));
+        if (known == null || known.error.isEmpty() || !known.hasToken(request)) {
+            Entry entry = new Entry(request, now);
+            entry.vouched = true;
+            entries.put(key(request), entry);
+        }
     }
 
     /** Like {@link #add}, if the process is already known. Returns whether it was. */
@@ -97,9 +110,15 @@ final class VerifiedAgents {
         if (entry == null || !(entry.hasProcess(request) || entry.hasToken(request))) {
             return false;
         }
-        boolean starts = entry.error.isEmpty() && entry.hasProcess(request);
+        boolean starts = !entry.vouched && entry.error.isEmpty() && entry.hasProcess(request);
         entry.error = error;
         return starts;
+    }
+
+    /** Returns whether a heartbeat has the token that was verified for its node, and not rejected since. */
+    synchronized boolean hasAcceptedToken(HeartbeatRequest request) {
+        Entry entry = entries.get(key(request));
+        return entry != null && entry.error.isEmpty() && entry.hasToken(request);
     }
 
     /** Returns whether a heartbeat may count although its token is not verified. */
@@ -127,7 +146,9 @@ final class VerifiedAgents {
     @GuardedBy("this")
     private @Nullable Entry covering(HeartbeatRequest request, long now) {
         Entry entry = entries.get(key(request));
-        if (entry == null || now - entry.acceptedAt >= TOKEN_GRACE.toNanos()) {
+        if (entry == null
+                || (entry.vouched && !entry.error.isEmpty())
+                || now - entry.acceptedAt >= TOKEN_GRACE.toNanos()) {
             return null;
         }
         return entry.hasProcess(request) || (entry.error.isEmpty() && !request.leaving() && entry.hasToken(request))

@@ -71,6 +71,10 @@
  * rejection. This only keeps a live row alive or lets it leave, and ends when the row does. See
  * {@link dev.praetor.server.heartbeat.VerifiedAgents}.
  *
+ * <p>A server's memory ends with its process, so each response also has a <em>voucher</em>: an HMAC of the agent's details, process
+ * secret, token and row index, with a replicated key. With it, another or a restarted server recognizes the process while lookups
+ * are unavailable. It is void once the row changes, and gives a rejected token no time.
+ *
  * <h2>Alternatives that do not work</h2>
  *
  * <p>Failing an agent when its connection closes would fail thousands whenever a server or load balancer restarts. Keeping

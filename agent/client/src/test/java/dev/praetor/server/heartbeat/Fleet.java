@@ -183,6 +183,7 @@ final class Fleet implements AutoCloseable {
 
         String token;
         String tokenError = "";
+        HeartbeatRequest lastRequest;
         boolean admitted;
         boolean wasAdmitted;
         String certificate = "";
@@ -246,6 +247,7 @@ final class Fleet implements AutoCloseable {
         @Override
         public Reply<byte[]> call(ServerAddress address, String method, byte[] body, Duration timeout) {
             calls++;
+            lastRequest = MsgpackReader.decode(body, HeartbeatRequestCodec.INSTANCE);
             boolean balanced = address.address().equals(BALANCER);
             int server = balanced ? backend() : SERVERS.indexOf(address.address());
             boolean connects = balanced || (server >= 0 && !behindBalancer);
@@ -283,6 +285,7 @@ final class Fleet implements AutoCloseable {
                     HeartbeatRequestBuilder.from(request)
                             .processSecret("")
                             .admittedIndex(0)
+                            .voucher("")
                             .build(),
                     HeartbeatRequestCodec.INSTANCE);
         }

@@ -9,9 +9,14 @@ import dev.praetor.build.Seed;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.heartbeat.AgentDetails;
+import dev.praetor.model.heartbeat.HeartbeatRequest;
+import dev.praetor.model.heartbeat.HeartbeatRequestBuilder;
+import dev.praetor.model.heartbeat.HeartbeatResponse;
+import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.AclMethods;
+import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.Permissions;
@@ -19,6 +24,7 @@ import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.heartbeat.Fleet.Agent;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,6 +169,51 @@ class HeartbeatTokensTest {
         assertThat(fleet.everCritical).isEmpty();
         fleet.advance(50);
         assertThat(fleet.health("web")).isEqualTo("critical");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SILENT", "DOWN"})
+    void agentOutlivesARestartOfEveryServerWhileItsTokenCannotBeVerified(Primary outage) {
+        primary = outage;
+        fleet.kill(web.server());
+        int killed = web.server();
+        fleet.advance(40);
+        fleet.start(killed);
+        fleet.advance(5);
+        fleet.restartAll(5);
+        fleet.advance(60);
+        assertThat(fleet.everCritical).isEmpty();
+        assertThat(web.admitted).isTrue();
+    }
+
+    /** Returns whether a server that has never seen the agent rejects a heartbeat. */
+    private boolean isRejectedElsewhere(HeartbeatRequestBuilder request) {
+        TestServer.Call<HeartbeatResponse> call =
+                fleet.servers[(web.server() + 1) % 3].start(HeartbeatMethods.HEARTBEAT, request.build());
+        fleet.advance(1);
+        return call.failed();
+    }
+
+    @Test
+    void voucherCoversOnlyItsOwnNodeProcessAndTokenUntilARejection() {
+        AgentDetails db = Fleet.details("db", 2);
+        fleet.join(db, createToken("db").secretId(), Fleet.SERVERS);
+        fleet.advance(2);
+        primary = Primary.DOWN;
+        HeartbeatRequest vouched = web.lastRequest;
+        Supplier<HeartbeatRequestBuilder> copy = () -> HeartbeatRequestBuilder.from(vouched);
+        assertThat(isRejectedElsewhere(copy.get().agent(db))).isTrue();
+        assertThat(isRejectedElsewhere(copy.get().processSecret("other"))).isTrue();
+        assertThat(isRejectedElsewhere(copy.get().writeRequest(new WriteRequest("other"))))
+                .isTrue();
+        assertThat(isRejectedElsewhere(copy.get().voucher("0".repeat(64)))).isTrue();
+        assertThat(isRejectedElsewhere(copy.get())).isFalse();
+
+        primary = Primary.HEALTHY;
+        revoke();
+        assertThat(isRejectedElsewhere(copy.get())).isTrue();
+        primary = Primary.DOWN;
+        assertThat(isRejectedElsewhere(copy.get())).isTrue();
     }
 
     @Test

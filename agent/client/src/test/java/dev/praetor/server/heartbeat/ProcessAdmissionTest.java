@@ -88,7 +88,7 @@ class ProcessAdmissionTest {
 
     private static HeartbeatRequest heartbeat(String processSecret) {
         return new HeartbeatRequest(
-                "dc1", WEB, false, 0, EventCursor.NONE, Duration.ZERO, processSecret, 0, new WriteRequest(""));
+                "dc1", WEB, false, 0, EventCursor.NONE, Duration.ZERO, processSecret, 0, "", new WriteRequest(""));
     }
 
     @Test

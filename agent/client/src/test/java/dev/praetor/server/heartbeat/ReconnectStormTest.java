@@ -71,6 +71,7 @@ class ReconnectStormTest {
                             Duration.ZERO,
                             "",
                             0,
+                            "",
                             new WriteRequest("")))
                     .whenDone(responses::add);
         }

@@ -18,7 +18,7 @@ class VerifiedAgentsTest {
 
     private static HeartbeatRequest heartbeat(AgentDetails agent) {
         return new HeartbeatRequest(
-                "dc1", agent, false, 0, EventCursor.NONE, Duration.ZERO, "process", 0, new WriteRequest("token"));
+                "dc1", agent, false, 0, EventCursor.NONE, Duration.ZERO, "process", 0, "", new WriteRequest("token"));
     }
 
     @Test

@@ -53,7 +53,8 @@ class HeartbeatViewTest {
                 List.of(events),
                 false,
                 "",
-                Duration.ZERO);
+                Duration.ZERO,
+                "");
     }
 
     private List<String> update(long index, List<AdvertisedServer> servers, RelayedEvent... events) {

@@ -245,6 +245,7 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
                 lookback(),
                 processSecret,
                 lastResponse.admits() ? lastResponse.statusIndex() : 0,
+                lastResponse.voucher(),
                 new WriteRequest(transport.token().get()));
         Duration timeout = held ? timings.overdue() : timings.patience();
         long deadline = transport.clock().nanoTime() + timeout.toNanos();
