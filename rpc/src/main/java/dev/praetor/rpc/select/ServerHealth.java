@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +24,6 @@ import org.slf4j.event.Level;
  * server is better. The methods are thread-safe, and the decisions run on a serial executor.
  */
 public final class ServerHealth implements Destination, ServerRebalancer.Servers, AutoCloseable {
-
-    /** Outlasts the pause between two searches, so a busy agent sees one continuous outage. */
-    private static final Duration DOWN_TIME = Duration.ofSeconds(4);
 
     /**
      * The parts of the agent that the checks use.
@@ -50,7 +48,11 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     private final Executor serial = SerialExecutor.draining("server_health", Runnable::run);
     private final Map<ServerAddress, WatchedServer> watched = new ConcurrentHashMap<>();
     private final WaitingCalls endedByOutage;
-    private long reachedAt;
+
+    /** When a search last got a response, or only refusals. */
+    private long heardAt;
+
+    private volatile boolean silent;
     private volatile long downUntil;
     private volatile long provenAt;
     private volatile boolean closed;
@@ -110,26 +112,40 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
         return servers.current() == null || now() < downUntil;
     }
 
-    /** Cancels a call if all servers stay silent, and fails it with {@link CallFailedException}. */
-    public <T> Reply<T> failIfSilent(Reply<T> call) {
-        return endedByOutage.add(new SentCall<>(call, false, false, null), 0, _ -> {});
+    /**
+     * Makes a call that fails with {@link CallFailedException} if all servers stay silent. If another datacenter is already known to
+     * be silent, only the probes are sent, so that its callers do not pile up.
+     */
+    public <T> Reply<T> failIfSilent(Supplier<Reply<T>> call) {
+        ServerAddress current = silent && isDown() && context.network() == Network.WAN ? servers.current() : null;
+        if (current == null) {
+            return endedByOutage.add(new SentCall<>(call.get(), false, false, null), 0, _ -> {});
+        }
+        watch(current).callFailed();
+        return Reply.failed(silence(current.datacenter()));
+    }
+
+    private static CallFailedException silence(String datacenter) {
+        return new CallFailedException("no server of datacenter " + datacenter + " responds", true, null);
     }
 
     /** Notes that a search got a response. Call on the serial executor. */
     void reached() {
-        reachedAt = now();
+        heardAt = now();
         downUntil = 0;
     }
 
-    /** See {@link ServerWatch.Actions#down}. Call on the serial executor. */
-    void down(String datacenter, boolean gone) {
-        if (gone && now() - Math.max(reachedAt, provenAt) < ServerWatch.GONE.toNanos()) {
+    /** See {@link ServerWatch.Actions#down}. The verdict outlasts the next search. Call on the serial executor. */
+    void down(String datacenter, boolean isSilent) {
+        if (!isSilent) {
+            heardAt = now();
+        } else if (now() - Math.max(heardAt, provenAt) < ServerWatch.GONE.toNanos()) {
             return;
         }
-        downUntil = now() + DOWN_TIME.toNanos();
-        if (gone) {
-            endedByOutage.failUnrepeatable(
-                    new CallFailedException("no server of datacenter " + datacenter + " responds", true, null));
+        silent = isSilent;
+        downUntil = now() + ServerWatch.GONE.toNanos();
+        if (isSilent) {
+            endedByOutage.failUnrepeatable(silence(datacenter));
         }
     }
 

@@ -63,8 +63,8 @@ final class ServerWatch {
         /** Reports that a server has responded in this round, or that the round has ended without a response. */
         void reached(boolean any);
 
-        /** Reports that every probe has failed, or that none gets a response and the watched server is {@code gone}. */
-        void down(boolean gone);
+        /** Reports that every probe has failed, or else that the servers have been {@code silent} for {@link #GONE}. */
+        void down(boolean silent);
     }
 
     /**
@@ -138,7 +138,7 @@ final class ServerWatch {
                 case TRUSTED -> probeTrusted(calls, now);
                 case DISTRUSTED -> startRound(true, 2 * pacing.timeout(now), now);
                 case PROBING -> startSearch(now);
-                case SEARCHING -> probeNext(calls, now);
+                case SEARCHING -> probeNext(now);
                 case LEAVING -> leave(calls, now);
             }
         }
@@ -187,7 +187,8 @@ final class ServerWatch {
     }
 
     private void startRound(boolean full, long timeout, long now) {
-        suspectedAt = state == State.TRUSTED ? now : suspectedAt;
+        // Nothing is known about a server that has long had no calls.
+        suspectedAt = state == State.TRUSTED || now - dueAt > GONE.toNanos() ? now : suspectedAt;
         fullProbeAt = full ? now : fullProbeAt;
         Condition last = state == State.TRUSTED ? Condition.RESPONDS : round.own;
         state = State.PROBING;
@@ -211,12 +212,13 @@ final class ServerWatch {
         return round.openProbes == 0 ? now : round.lastProbeAt + pacing.scaled(LAST_WAIT);
     }
 
-    private void probeNext(Calls calls, long now) {
+    private void probeNext(long now) {
         ServerAddress candidate = round.candidates.poll();
         if (candidate == null) {
             actions.reached(anyResponded());
-            if (!anyResponded() && (round.openProbes == 0 || (failedRounds > 0 && isGone(calls, now)))) {
-                actions.down(isGone(calls, now));
+            boolean lasts = failedRounds > 0 && now - suspectedAt >= GONE.toNanos();
+            if (!anyResponded() && (round.openProbes == 0 || lasts)) {
+                actions.down(round.openProbes > 0);
             }
             distrust(now);
             return;
@@ -233,14 +235,10 @@ final class ServerWatch {
 
     private void leave(Calls calls, long now) {
         if (round.bestServer != null && round.best.isBetterThan(round.own)) {
-            actions.leaveFor(round.bestServer, isGone(calls, now));
+            long since = Math.max(suspectedAt, calls.oldestPrompt().orElse(now));
+            actions.leaveFor(round.bestServer, now - since >= GONE.toNanos() * (round.own == Condition.SILENT ? 1 : 2));
         }
         distrust(now);
-    }
-
-    private boolean isGone(Calls calls, long now) {
-        long since = Math.max(suspectedAt, calls.oldestPrompt().orElse(now));
-        return now - since >= GONE.toNanos() * (round.own == Condition.SILENT ? 1 : 2);
     }
 
     private void distrust(long now) {

@@ -184,8 +184,8 @@ final class WatchedServer {
         }
 
         @Override
-        public void down(boolean gone) {
-            health.down(server.datacenter(), gone);
+        public void down(boolean silent) {
+            health.down(server.datacenter(), silent);
         }
 
         @Override

@@ -46,7 +46,7 @@
  *
  * Some callers have a fallback: a token lookup has the down policy, and a prepared query has its next target. One server's failure
  * must not trigger the fallback, but a real outage must do so promptly. A datacenter is <em>down</em> when every probe of a search
- * has failed, or when a call has waited for seven seconds and a search gets no response. A slow handshake is therefore no outage.
+ * has failed, or when repeated searches get no response for seven seconds. A slow handshake is therefore no outage.
  *
  * <h2>Why it causes no stampede</h2>
  *

@@ -5,6 +5,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
@@ -86,11 +87,15 @@ public final class FollowerTokenResolver implements TokenResolver {
     }
 
     private void await(String token, int attempt, PendingReply<Permissions> permissions) {
-        if (local.has(token) || attempt > MAX_WAITS) {
+        if (local.has(token) || (attempt > MAX_WAITS && leader.isRepairing())) {
             resolve(token, permissions);
-            return;
+        } else if (attempt > MAX_WAITS) {
+            lookups.release();
+            permissions.fail(new RpcException(
+                    ErrorCode.NO_LEADER, "No cluster leader: this server has not replicated the token yet"));
+        } else {
+            timers.schedule(BACKOFF.exact(attempt), () -> await(token, attempt + 1, permissions));
         }
-        timers.schedule(BACKOFF.exact(attempt), () -> await(token, attempt + 1, permissions));
     }
 
     private void resolve(String token, PendingReply<Permissions> permissions) {

@@ -11,6 +11,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.select.ServerHealth;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Sends every RPC to a datacenter's selected server. An RPC that failed without side effects is retried
@@ -39,12 +40,12 @@ public record ClientRouter(ServerClient servers, LeaderHold hold) implements Rou
                         cause instanceof TryAgainException && (health.isDown() || clock.nanoTime() - deadline >= 0)
                                 ? RpcException.from(cause)
                                 : cause);
-                Reply<RpcResponse<R>> reply = hold.call(
+                Supplier<Reply<RpcResponse<R>>> send = () -> hold.call(
                         false, () -> servers.call(method, request, caller, this).otherwise(giveUp));
                 QueryOptions options = method.routing().optionsOf(request);
                 return options == null || options.minQueryIndex() != 0
-                        ? reply
-                        : health.failIfSilent(reply).otherwise(ServerClient::abandoned);
+                        ? send.get()
+                        : health.failIfSilent(send).otherwise(ServerClient::abandoned);
             }
         };
     }

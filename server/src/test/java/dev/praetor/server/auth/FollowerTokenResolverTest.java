@@ -96,6 +96,9 @@ class FollowerTokenResolverTest {
         assertThat(resolver.resolveAsync(secret)).isNull();
         acl.server.advance(Duration.ofSeconds(3));
         assertThat(outcomes).hasSize(FollowerTokenResolver.MAX_LOOKUPS).allMatch(Outcome.Failure.class::isInstance);
+        assertThat(ErrorCode.of(((Outcome.Failure<Permissions>) outcomes.getFirst()).cause()))
+                .as("a token that the leader knows is not denied")
+                .isEqualTo(ErrorCode.NO_LEADER);
         assertThat(resolver.resolveAsync(secret)).isNotNull();
     }
 }

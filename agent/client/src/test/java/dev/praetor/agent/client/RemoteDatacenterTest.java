@@ -172,9 +172,32 @@ class RemoteDatacenterTest {
         advance(millis);
         assertThat(outcomes).singleElement().asString().endsWith(error);
         servers.injectEverywhere(Fault.NONE);
+        advance(300);
         read(DEFAULT);
         advance(1000);
         assertThat(outcomes).hasSize(2).endsWith("ok");
+    }
+
+    @Test
+    void readsOfASilentDatacenterFailAtOnceEvenIfEveryEarlierCallerGaveUp() {
+        servers.injectEverywhere(Fault.UNREACHABLE);
+        for (int second = 0; second < 15; second++) {
+            Reply<?> impatient = read(DEFAULT);
+            advance(1000);
+            impatient.cancel();
+        }
+        for (int second = 0; second < 30; second++) {
+            outcomes.clear();
+            read(DEFAULT);
+            assertThat(outcomes).containsExactly("rpc error making call: no server of datacenter dc1 responds");
+            advance(1000);
+        }
+        servers.injectEverywhere(Fault.NONE);
+        for (int second = 0; second < 9; second++) {
+            read(DEFAULT);
+            advance(1000);
+        }
+        assertThat(outcomes).endsWith("ok");
     }
 
     @Test

@@ -71,7 +71,7 @@ public final class RemoteTokenResolver {
     private volatile @Nullable Long disabledNanos;
 
     /**
-     * @param calls the RPCs, which fail fast if no server is available
+     * @param calls the RPCs, which must outlast the failure of one server, but not an outage
      * @param replicas the locally replicated policies and roles, which need not be fetched; {@link AclLookup#EMPTY} if
      *     there are none
      */
@@ -136,6 +136,8 @@ public final class RemoteTokenResolver {
 
     private Reply<Permissions> resolve(String secret, int attempts) {
         return token(secret).then(this::permissions).otherwise(cause -> switch (cause) {
+            // The servers are up, so the down policy would deny a valid token, or allow an invalid one.
+            case AclUnavailableException busy when busy.isRateLimit() -> Reply.failed(RpcException.from(busy));
             case AclUnavailableException unavailable -> Reply.of(applyDownPolicy(cause));
             case RpcException rejection -> {
                 tokens.remove(secret);

@@ -35,16 +35,8 @@ final class SingleFlight<T> {
             }
             waiting.put(key, new ArrayList<>(List.of(waiter)));
         }
-        start(request).whenDone(outcome -> completeAll(key, outcome));
+        Reply.defer(request).whenDone(outcome -> completeAll(key, outcome));
         return waiter;
-    }
-
-    private static <T> Reply<T> start(Supplier<Reply<T>> request) {
-        try {
-            return request.get();
-        } catch (RuntimeException cause) {
-            return Reply.failed(cause);
-        }
     }
 
     private void completeAll(String key, Outcome<T> outcome) {

@@ -1,7 +1,9 @@
 package dev.praetor.server.endpoint.query;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.query.PreparedQuery;
 import dev.praetor.model.query.PreparedQueryBuilder;
 import dev.praetor.model.query.PreparedQueryExecuteRemoteRequest;
@@ -10,9 +12,12 @@ import dev.praetor.model.query.PreparedQueryExecuteResponse;
 import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.query.QueryFailoverTarget;
 import dev.praetor.model.query.ServiceQueryBuilder;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +45,8 @@ public final class Failover {
     }
 
     /**
-     * Returns the first response that has instances, or else the last response, which may be the local one.
+     * Returns the first response that has instances, or else the last response, which may be the local one. Fails if there are
+     * no instances and a target could not be queried, because it may have some.
      *
      * @param local the local datacenter's empty response
      */
@@ -51,17 +57,28 @@ public final class Failover {
             PreparedQueryExecuteResponse local) {
         List<QueryFailoverTarget> targets =
                 FailoverPlan.of(query.service().failover(), otherDatacenters.nearestFirst());
+        AtomicReference<@Nullable RpcException> unqueried = new AtomicReference<>();
         return new StaggeredAttempts<>(
                         targets.size(),
-                        position -> attempt(query, request, permissions, targets.get(position)),
+                        position -> executeIn(query, request, permissions, targets.get(position))
+                                .otherwise(cause -> {
+                                    unqueried.compareAndSet(null, report(query, targets.get(position), cause));
+                                    return Reply.failed(cause);
+                                }),
                         Failover::hasInstances,
                         local,
                         timers,
                         NEXT_TARGET_DELAY)
                 .run()
-                .map(result -> PreparedQueryExecuteResponseBuilder.from(result.value())
-                        .failovers(result.attempts())
-                        .build());
+                .map(result -> {
+                    RpcException failure = unqueried.get();
+                    if (failure != null && !hasInstances(result.value())) {
+                        throw failure;
+                    }
+                    return PreparedQueryExecuteResponseBuilder.from(result.value())
+                            .failovers(result.attempts())
+                            .build();
+                });
     }
 
     /** Whether a response has instances, which ends the failover. */
@@ -69,19 +86,19 @@ public final class Failover {
         return response.nodes() != null && !response.nodes().isEmpty();
     }
 
-    private Reply<PreparedQueryExecuteResponse> attempt(
-            PreparedQuery query,
-            PreparedQueryExecuteRequest request,
-            Permissions permissions,
-            QueryFailoverTarget target) {
-        return executeIn(query, request, permissions, target).otherwise(failure -> {
-            LOG.warn(
-                    "Failed querying for service in datacenter: service={} target={} error={}",
-                    query.service().service(),
-                    target,
-                    failure.getMessage());
-            return Reply.failed(failure);
-        });
+    /** Logs a target's failure, and returns the query's error, or {@code null} if the target has nothing for this caller. */
+    private static @Nullable RpcException report(PreparedQuery query, QueryFailoverTarget target, Throwable failure) {
+        LOG.warn(
+                "Failed querying for service in datacenter: service={} target={} error={}",
+                query.service().service(),
+                target,
+                failure.getMessage());
+        ErrorCode code = ErrorCode.of(failure);
+        return code.isDenial() || code == ErrorCode.NO_PATH_TO_DATACENTER
+                ? null
+                : new RpcException("No instances found, but failover target "
+                        + GoQuote.quote(target.peer().isEmpty() ? target.datacenter() : target.peer())
+                        + " could not be queried; try again later");
     }
 
     private Reply<PreparedQueryExecuteResponse> executeIn(

@@ -101,6 +101,17 @@ class RemoteTokenResolverTest {
     }
 
     @Test
+    void rateLimitIsNotAnOutage() {
+        resolve("s");
+        clock.advance(Duration.ofSeconds(31));
+        server.failure = "rate limit exceeded, try again later or against a different server";
+        assertThat(resolve("s")).isEqualTo("accessor of s web");
+        assertThat(resolve("t")).isEqualTo(server.failure);
+        resolver = resolver("allow");
+        assertThat(resolve("invalid")).isEqualTo(server.failure);
+    }
+
+    @Test
     void cachesResponsesForTheConfiguredTtls() {
         resolve("t");
         server.calls.clear();
