@@ -4,23 +4,22 @@ import dev.praetor.base.memory.Headroom;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.MemoryLimitException;
 import io.netty.buffer.ByteBuf;
-import java.util.Arrays;
+import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles messages, each a header value followed by a body value, from fragmented input. A message that arrives whole
- * is copied once. For a fragmented message, the buffer grows only with the bytes received. Not thread-safe.
+ * Assembles messages, each a header value followed by a body value, from fragmented input. The decoder reads arrays,
+ * which are allocated once the message is complete and its size is known. Until then, memory grows only with the bytes
+ * received. The owner must {@link #release} an incomplete message. Not thread-safe.
  */
 public final class MessageReader {
 
     private static final byte[] EMPTY = {};
-    private static final int INITIAL_SIZE = 1024;
 
     private final int limit;
     private final HeapPool budget;
     private final ValueScanner scanner = new ValueScanner();
-    private byte[] buffer = EMPTY;
-    private int size;
+    private final Fragments fragments;
     private int headerSize = -1;
     private byte[] header = EMPTY;
     private byte[] body = EMPTY;
@@ -35,10 +34,12 @@ public final class MessageReader {
     public MessageReader(int limit, HeapPool budget) {
         this.limit = limit;
         this.budget = budget;
+        this.fragments = new Fragments(budget);
     }
 
     /**
-     * Consumes bytes until a message is complete. Take the message before calling this again.
+     * Consumes bytes until a message is complete. Take the message before calling this again. The buffer may be retained,
+     * so its bytes must not be overwritten.
      *
      * @return the index of the first unused byte
      * @throws UndecodableException if the message is malformed or too large
@@ -50,7 +51,7 @@ public final class MessageReader {
             if (end < 0) {
                 return bufferFragment(bytes, from, to);
             }
-            headerSize = size + end - from;
+            headerSize = fragments.size() + end - from;
             at = end;
         }
         int end = scanner.scan(bytes, at, to);
@@ -62,6 +63,7 @@ public final class MessageReader {
     }
 
     private int bufferFragment(ByteBuf bytes, int from, int to) throws UndecodableException {
+        int size = fragments.size();
         if (size + (to - from) + scanner.minRemainingBytes() > limit) {
             if (headerSize > size) {
                 // The caller can only be told about the limit if its header is known.
@@ -74,37 +76,34 @@ public final class MessageReader {
     }
 
     private void append(ByteBuf bytes, int from, int to) throws UndecodableException {
-        int more = to - from;
-        if (size + more > buffer.length) {
-            int grown = Math.max(Math.max(INITIAL_SIZE, size + more), (int) Math.min(limit, buffer.length * 2L));
-            requireHeadroom(grown);
-            if (!budget.tryReserve(grown - buffer.length, grown)) {
-                throw UndecodableException.exhausted(exhausted(budget));
-            }
-            buffer = Arrays.copyOf(buffer, grown);
+        int size = fragments.size();
+        if ((size + to - from) / Headroom.LARGE > size / Headroom.LARGE) {
+            requireHeadroom(Math.max(Headroom.LARGE, to - from));
         }
-        bytes.getBytes(from, buffer, size, more);
-        size += more;
+        if (!fragments.add(bytes, from, to - from)) {
+            throw UndecodableException.exhausted(exhausted(budget));
+        }
     }
 
     private void finish(ByteBuf bytes, int from, int end) throws UndecodableException {
-        if (size + (end - from) > limit) {
+        int size = fragments.size() + (end - from);
+        if (size > limit) {
             throw UndecodableException.overLimit("message exceeds the limit of " + limit + " bytes");
         }
-        if (size == 0) {
-            header = new byte[headerSize];
-            body = new byte[end - from - headerSize];
-            bytes.getBytes(from, header);
-            bytes.getBytes(from + headerSize, body);
-        } else {
-            append(bytes, from, end);
-            requireHeadroom(size);
-            header = Arrays.copyOf(buffer, headerSize);
-            body = Arrays.copyOfRange(buffer, headerSize, size);
-            release();
-        }
+        requireHeadroom(size);
+        header = join(0, headerSize, bytes, from);
+        body = join(headerSize, size - headerSize, bytes, from);
+        release();
         headerSize = -1;
         complete = true;
+    }
+
+    /** Returns a part of the message, whose last fragment starts at {@code from}. */
+    private byte[] join(int offset, int length, ByteBuf last, int from) {
+        byte[] joined = new byte[length];
+        int copied = fragments.copyTo(offset, joined);
+        last.getBytes(from + Math.max(0, offset - fragments.size()), joined, copied, length - copied);
+        return joined;
     }
 
     static String exhausted(HeapPool budget) {
@@ -121,7 +120,7 @@ public final class MessageReader {
 
     /** The header of the incomplete message; {@code null} if it has not been buffered. */
     byte @Nullable [] bufferedHeader() {
-        return headerSize > 0 && headerSize <= size ? Arrays.copyOf(buffer, headerSize) : null;
+        return headerSize > 0 && headerSize <= fragments.size() ? join(0, headerSize, Unpooled.EMPTY_BUFFER, 0) : null;
     }
 
     /** Returns whether a complete message is available. */
@@ -131,7 +130,7 @@ public final class MessageReader {
 
     /** Returns whether a message is partially received. */
     public boolean hasPartialMessage() {
-        return size > 0;
+        return fragments.size() > 0;
     }
 
     public byte[] header() {
@@ -149,10 +148,8 @@ public final class MessageReader {
         body = EMPTY;
     }
 
-    /** Releases the buffer. */
+    /** Releases the bytes of an incomplete message. */
     public void release() {
-        budget.release(buffer.length);
-        buffer = EMPTY;
-        size = 0;
+        fragments.release();
     }
 }

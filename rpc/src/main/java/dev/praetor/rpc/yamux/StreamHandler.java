@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
 public interface StreamHandler {
 
     /**
-     * Receives a range of a buffer that is valid only during the call. The handler must report bytes with
+     * Receives a range of a buffer that is valid only during the call, unless it is retained. The handler must report bytes with
      * {@link Stream#consumed} once it has used them; the peer sends at most 256 KiB without that.
      */
     void data(ByteBuf bytes, int from, int to);

@@ -3,18 +3,25 @@ package dev.praetor.rpc.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.build.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MessageReaderTest {
+
+    private static final int RECORD = 16_384;
 
     private final long seed = Seed.VALUE;
     private final HeapPool budget = HeapPool.of(HeapShare.RPC_INPUT, 100_000);
@@ -51,8 +58,51 @@ class MessageReaderTest {
                 }
             }
             assertThat(seen).isEqualTo(20);
+            assertThat(stream.refCnt()).isOne();
             assertThat(budget.reserved()).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1.1", "5, 1.1", "40, 1.1", "220, 1.8"})
+    void allocatesLittleMoreThanTheMessage(int records, double factor) throws Exception {
+        ByteBuf[] input = records(records);
+        MessageReader reader = new MessageReader(1 << 30, HeapPool.of(HeapShare.RPC_REPLIES));
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long allocated = 0;
+        // The first round loads classes.
+        for (int round = 0; round < 2; round++) {
+            reader.next();
+            long before = threads.getCurrentThreadAllocatedBytes();
+            for (ByteBuf record : input) {
+                reader.read(record, 0, RECORD);
+            }
+            allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+
+        assertThat(reader.body()).hasSize(records * RECORD - 1);
+        assertThat(allocated).isLessThan((long) (factor * records * RECORD));
+    }
+
+    @Test
+    void retainsAtMostAMebibyteOfNetworkBuffersUntilItIsReleased() throws Exception {
+        ByteBuf[] input = records(100);
+        MessageReader reader = new MessageReader(1 << 30, HeapPool.of(HeapShare.RPC_REPLIES));
+        for (int index = 0; index < 99; index++) {
+            reader.read(input[index], 0, RECORD / 2);
+        }
+        assertThat(input).filteredOn(record -> record.refCnt() > 1).hasSize(64);
+
+        reader.release();
+        assertThat(input).allMatch(record -> record.refCnt() == 1);
+    }
+
+    /** Returns one message, in fragments of the size of a TLS record. */
+    private static ByteBuf[] records(int count) {
+        ByteBuf[] records = new ByteBuf[count];
+        Arrays.setAll(records, _ -> Unpooled.wrappedBuffer(new byte[RECORD]));
+        records[0].setShort(0, 0x80db).setInt(2, count * RECORD - 6);
+        return records;
     }
 
     @Test
