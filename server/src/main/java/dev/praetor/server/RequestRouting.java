@@ -26,6 +26,7 @@ import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.dispatch.StreamTokens;
 import dev.praetor.server.endpoint.acl.AclInitializer;
 import dev.praetor.server.feature.FeatureGate;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerTools;
 import dev.praetor.server.phase.PhaseGate;
@@ -230,7 +231,7 @@ final class RequestRouting implements Router, AutoCloseable {
     }
 
     /** Creates the service that saves and restores snapshots on this server or another. */
-    SnapshotService createSnapshotService(MetaSource meta) {
+    SnapshotService createSnapshotService(MetaSource meta, ProxySettingsValidator proxySettings) {
         ServerLinks links = tools.links();
         ThreadFactory threads =
                 Thread.ofPlatform().daemon().name("snapshot-", 0).factory();
@@ -243,7 +244,7 @@ final class RequestRouting implements Router, AutoCloseable {
                 tools.leaderExecutor(),
                 SnapshotSettings.of(settings.dataDirectory()),
                 new CredentialPolicy(settings.connect(), System.getenv()),
-                state -> new StoredObjects(StoredObjects.Host.of(settings))
+                state -> new StoredObjects(StoredObjects.Host.of(settings), proxySettings)
                         .check(state)
                         .summary());
         SnapshotService routed = new RoutedSnapshots(

@@ -3,7 +3,9 @@ package dev.praetor.server;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.Features;
+import dev.praetor.server.endpoint.config.ImpactAnalyzer;
 import dev.praetor.server.endpoint.migration.MigrationControl;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.module.Relay;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.peering.PeerStreams;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param callObserver creates the observer that measures all RPCs
  * @param peeringEnabled the setting {@code peering.enabled}
  * @param peerStreams the transport for peering; null to run no streams
+ * @param proxySettings validates the settings that become Envoy configuration
+ * @param proxyImpact predicts the effect of a dry run on proxies; null to predict nothing
  * @param relay null unless the server migrates from Consul
  * @param migration serves the migration methods; null unless the server migrates from Consul
  */
@@ -30,17 +34,17 @@ public record ServerExtensions(
         List<ServerModule> modules,
         Function<Consensus, CallObserver> callObserver,
         boolean peeringEnabled,
-        PeerStreams.@Nullable Factory peerStreams,
+        PeerStreams.@Nullable Factory peerStreams, ProxySettingsValidator proxySettings, @Nullable ImpactAnalyzer proxyImpact,
         @Nullable Relay relay,
         @Nullable MigrationControl migration) {
 
     /** For a server without an agent. */
     public static final ServerExtensions NONE =
-            new ServerExtensions(Features.SUPPORTED, List.of(), _ -> CallObserver.NONE, true, null, null, null);
+            new ServerExtensions(Features.SUPPORTED, List.of(), _ -> CallObserver.NONE, true, null, ProxySettingsValidator.NONE, null, null, null);
 
     /** Returns a copy for a server that migrates from Consul. The added modules must include the relay. */
     public ServerExtensions migrating(Relay standby, @Nullable MigrationControl control, List<ServerModule> added) {
         List<ServerModule> all = Stream.concat(modules.stream(), added.stream()).toList();
-        return new ServerExtensions(features, all, callObserver, peeringEnabled, peerStreams, standby, control);
+        return new ServerExtensions(features, all, callObserver, peeringEnabled, peerStreams, proxySettings, proxyImpact, standby, control);
     }
 }

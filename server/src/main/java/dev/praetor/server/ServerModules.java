@@ -84,7 +84,7 @@ final class ServerModules {
                 new EventModule(),
                 (registry, context) -> registry.raftTask("stale_restore", _ -> new StaleRestore(context.consensus())),
                 new AclModule(),
-                new ConfigModule(gateways::statusWritten),
+                new ConfigModule(gateways::statusWritten, extensions.proxyImpact()),
                 new RemovalModule(),
                 new ReportModule(),
                 new KvModule(sessions.lockDelays()),

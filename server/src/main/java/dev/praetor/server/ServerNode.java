@@ -115,10 +115,10 @@ public final class ServerNode implements AutoCloseable {
         origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
         CallHandler localCalls = new RpcCalls(settings.datacenter(), services, routing, origins);
         calls = relay == null ? localCalls : relay.calls(localCalls);
-        snapshots = routing.createSnapshotService(watches.metaSource());
+        snapshots = routing.createSnapshotService(watches.metaSource(), extensions.proxySettings());
         admission = routing.createStreamAdmission();
 
-        context = createContext(settings, tools);
+        context = createContext(settings, tools, extensions);
         registrations = startModules(services, listeners, extensions);
     }
 
@@ -145,7 +145,7 @@ public final class ServerNode implements AutoCloseable {
         }
     }
 
-    private ServerContext createContext(ServerSettings settings, ServerTools tools) {
+    private ServerContext createContext(ServerSettings settings, ServerTools tools, ServerExtensions extensions) {
         CheckedConsensus consensus = writes.consensus();
         CaTools caTools = new CaTools(
                 settings,
@@ -169,7 +169,7 @@ public final class ServerNode implements AutoCloseable {
                 builtIn.heartbeats.members(),
                 new PoolBroadcast(tools.pools().lan()),
                 new NodeNames(consensus, tools.pools().lan(), settings),
-                new MeshCa(caTools, routing.router),
+                new MeshCa(caTools, routing.router), extensions.proxySettings(),
                 writes.quota(),
                 () -> builtIn.agentless.isNameReserved(consensus.snapshot()),
                 builtIn.clusterSettings::isStored);

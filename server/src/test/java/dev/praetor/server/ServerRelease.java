@@ -2,6 +2,7 @@ package dev.praetor.server;
 
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.feature.Features;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.route.CallObserver;
 import java.util.List;
@@ -18,6 +19,6 @@ public record ServerRelease(Set<Feature> features, List<ServerModule> extraModul
     public static final ServerRelease CURRENT = new ServerRelease(Features.SUPPORTED, List.of());
 
     ServerExtensions extensions() {
-        return new ServerExtensions(features, extraModules, _ -> CallObserver.NONE, true, null, null, null);
+        return new ServerExtensions(features, extraModules, _ -> CallObserver.NONE, true, null, ProxySettingsValidator.NONE, null, null, null);
     }
 }

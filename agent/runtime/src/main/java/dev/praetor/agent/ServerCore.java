@@ -42,6 +42,8 @@ import dev.praetor.grpc.peering.LeaderStreams;
 import dev.praetor.grpc.peering.PeerPort;
 import dev.praetor.grpc.registry.PublicMethods;
 import dev.praetor.grpc.registry.ServerMethods;
+import dev.praetor.mesh.dryrun.ProxyImpactAnalyzer;
+import dev.praetor.mesh.dryrun.SidecarSettingsValidator;
 import dev.praetor.model.connect.CARoot;
 import dev.praetor.model.feature.Features;
 import dev.praetor.model.request.ServiceSpecificRequest;
@@ -176,7 +178,7 @@ record ServerCore(
                         config.node().datacenter(),
                         () -> raft.leadership().leading()),
                 config.settings().get(MeshKeys.PEERING_ENABLED),
-                LeaderStreams::new,
+                LeaderStreams::new, new SidecarSettingsValidator(), new ProxyImpactAnalyzer(),
                 null,
                 null);
     }

@@ -2,7 +2,7 @@ package dev.praetor.mesh.dryrun;
 
 import dev.praetor.envoy.sidecar.EntryCheck;
 import dev.praetor.model.config.entry.ConfigEntry;
-import dev.praetor.server.endpoint.config.ProxySettingsValidator;
+import dev.praetor.server.module.ProxySettingsValidator;
 import java.util.List;
 
 /** Validates a config entry with the parsers that sidecars use. */

@@ -36,7 +36,7 @@ public final class CopyCheck {
 
     public CopyCheck(ServerContext context) {
         this.context = context;
-        this.objects = new StoredObjects(StoredObjects.Host.of(context.settings()));
+        this.objects = new StoredObjects(StoredObjects.Host.of(context.settings()), context.proxySettings());
     }
 
     /** Throws if the takeover must not continue with this server's current state. */

@@ -32,6 +32,7 @@ import dev.praetor.model.txn.TxnRequestCodec;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.MsgpackReader;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.stored.StoredObjects;
 import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.table.Names;
@@ -91,15 +92,17 @@ final class LogTranslator {
     private static final WriteRequest NO_TOKEN = new WriteRequest("");
 
     private final LogEntry entry;
+private final ProxySettingsValidator validator;
     private final int type;
 
-    private LogTranslator(LogEntry entry) {
+    private LogTranslator(LogEntry entry, ProxySettingsValidator validator) {
+this.validator = validator;
         this.entry = entry;
         type = entry.data().array()[0] & 0xff & ~IGNORE_UNKNOWN_FLAG;
     }
 
     /** Returns the write, or null if the entry does not change the state. */
-    static @Nullable ReplayedWrite translate(LogEntry entry) throws UntranslatedException {
+    static @Nullable ReplayedWrite translate(LogEntry entry, ProxySettingsValidator validator) throws UntranslatedException {
         if (entry.type() == LogEntry.NOOP
                 || entry.type() == LogEntry.BARRIER
                 || entry.type() == LogEntry.CONFIGURATION) {
@@ -108,7 +111,7 @@ final class LogTranslator {
         if (entry.type() != LogEntry.COMMAND || entry.data().isEmpty()) {
             throw new UntranslatedException(entry.index(), "a Raft entry of type " + entry.type());
         }
-        return new LogTranslator(entry).command();
+        return new LogTranslator(entry, validator).command();
     }
 
     private @Nullable ReplayedWrite command() throws UntranslatedException {
@@ -176,7 +179,7 @@ final class LogTranslator {
                         && CatalogLimits.requestChecks(request).stream()
                                 .allMatch(check -> check.peerName().equals(peer)),
                 "several peer names");
-        requireUsable(request.service() == null || StoredObjects.isUsable(request.service()));
+        requireUsable(request.service() == null || StoredObjects.isUsable(request.service(), validator));
         return RegisterRequestBuilder.from(request).writeRequest(NO_TOKEN).build();
     }
 
@@ -224,7 +227,7 @@ final class LogTranslator {
             if (operation.kv() == null || !KEY_READS.contains(operation.kv().verb())) {
                 requireOperation(isKnown(operation));
                 requireUsable(operation.service() == null
-                        || StoredObjects.isUsable(operation.service().service()));
+                        || StoredObjects.isUsable(operation.service().service(), validator));
                 operations.add(operation);
             }
         }

@@ -3,6 +3,7 @@ package dev.praetor.migration.replay;
 import dev.praetor.model.migration.ReplayPosition;
 import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.migration.ReplayedWrite;
+import dev.praetor.server.module.ProxySettingsValidator;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,7 @@ final class ReplayBatch {
      * @param entries not empty
      * @throws UntranslatedException if the first entry cannot be translated
      */
-    static ReplayRequest next(long floor, int release, List<LogEntry> entries) throws UntranslatedException {
+    static ReplayRequest next(long floor, int release, List<LogEntry> entries, ProxySettingsValidator validator) throws UntranslatedException {
         long previous = entries.getFirst().index() - 1;
         long last = previous;
         long bytes = 0;
@@ -33,7 +34,7 @@ final class ReplayBatch {
                 break;
             }
             try {
-                ReplayedWrite write = LogTranslator.translate(entry);
+                ReplayedWrite write = LogTranslator.translate(entry, validator);
                 if (write != null) {
                     writes.add(write);
                     bytes += ENTRY_BYTES + entry.data().length();

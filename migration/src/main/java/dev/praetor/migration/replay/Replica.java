@@ -9,6 +9,7 @@ import dev.praetor.model.migration.ConsulRelease;
 import dev.praetor.model.migration.ReplayPosition;
 import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.server.members.ServerMember;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.migration.ReplayStateModule;
@@ -32,14 +33,16 @@ import org.jspecify.annotations.Nullable;
 public final class Replica {
     private final Consensus consensus;
     private final Supplier<List<ServerMember>> consulServers;
+private final ProxySettingsValidator validator;
     private volatile @Nullable Attempt attempt;
 
     /** @param floor the index of the restore that the attempt started from */
     private record Attempt(long floor, int release) {}
 
     /** @param consulServers lists Consul's servers in the LAN pool */
-    public Replica(Consensus consensus, Supplier<List<ServerMember>> consulServers) {
-        this.consensus = consensus;
+    public Replica(ProxySettingsValidator validator, Consensus consensus, Supplier<List<ServerMember>> consulServers) {
+        this.validator = validator;
+this.consensus = consensus;
         this.consulServers = consulServers;
     }
 
@@ -84,7 +87,7 @@ public final class Replica {
                 throw new IOException("cannot replay Consul's log: the entries do not follow a restored snapshot");
             }
             ReplayRequest batch =
-                    ReplayBatch.next(current.floor(), current.release(), entries.subList(done, entries.size()));
+                    ReplayBatch.next(current.floor(), current.release(), entries.subList(done, entries.size()), validator);
             propose(term, batch);
             done += (int) (batch.next().index() - batch.previous());
         }

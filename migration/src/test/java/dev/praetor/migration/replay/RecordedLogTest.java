@@ -11,6 +11,7 @@ import dev.praetor.model.migration.ReplayedWrite;
 import dev.praetor.model.migration.ReplayedWriteBuilder;
 import dev.praetor.model.migration.ReplayedWriteCodec;
 import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.server.module.ProxySettingsValidator;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -135,7 +136,7 @@ final class RecordedLogTest {
         Recording recording = Recording.of("1.21");
         int withToken = 0;
         for (LogEntry entry : recording.between(0, 2)) {
-            ReplayedWrite write = LogTranslator.translate(entry);
+            ReplayedWrite write = LogTranslator.translate(entry, ProxySettingsValidator.NONE);
             if (write != null && text(entry.data().array()).contains(token)) {
                 withToken++;
                 assertThat(text(MsgpackWriter.encode(write, ReplayedWriteCodec.INSTANCE)))

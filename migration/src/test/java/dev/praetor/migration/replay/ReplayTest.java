@@ -49,6 +49,7 @@ import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.model.wire.MsgpackWriter;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.command.ApplyError;
@@ -479,7 +480,7 @@ final class ReplayTest {
         "'', '', a Raft entry of type 0"
     })
     void namesWhatItCannotTranslate(String data, String extensions, String name) {
-        assertThatThrownBy(() -> LogTranslator.translate(raw(data, extensions)))
+        assertThatThrownBy(() -> LogTranslator.translate(raw(data, extensions), ProxySettingsValidator.NONE))
                 .isInstanceOfSatisfying(
                         UntranslatedException.class,
                         failure -> assertThat(failure.command()).isEqualTo(name));
@@ -493,13 +494,13 @@ final class ReplayTest {
         var request = new ACLTokenBatchSetRequest(List.of(token), false, false, false, false);
 
         assertThatThrownBy(
-                        () -> LogTranslator.translate(command(9, 17, request, ACLTokenBatchSetRequestCodec.INSTANCE)))
+                        () -> LogTranslator.translate(command(9, 17, request, ACLTokenBatchSetRequestCodec.INSTANCE), ProxySettingsValidator.NONE))
                 .hasMessageContaining("ACLTokenSet with an object that Praetor cannot use");
     }
 
     @Test
     void acceptsAnEmptyUnknownFieldAndTheFlagOnAKnownCommand() throws IOException {
-        assertThat(LogTranslator.translate(raw("8282a24f70a3736574a34e657700", ""))
+        assertThat(LogTranslator.translate(raw("8282a24f70a3736574a34e657700", ""), ProxySettingsValidator.NONE)
                         .key()
                         .op())
                 .isEqualTo("set");

@@ -9,6 +9,7 @@ import dev.praetor.model.migration.ReplayPosition;
 import dev.praetor.model.migration.ReplayRequest;
 import dev.praetor.model.migration.ReplayedWrite;
 import dev.praetor.model.request.RestoreRequest;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.state.Applied;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
@@ -66,7 +67,7 @@ final class StandbyState {
     }
 
     ReplayRequest batch(List<LogEntry> entries) throws UntranslatedException {
-        return ReplayBatch.next(state().floor(), recording.release(), entries);
+        return ReplayBatch.next(state().floor(), recording.release(), entries, ProxySettingsValidator.NONE);
     }
 
     void replay(List<LogEntry> entries) throws UntranslatedException {

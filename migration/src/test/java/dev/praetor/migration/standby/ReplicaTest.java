@@ -9,6 +9,7 @@ import dev.praetor.migration.replay.Recording;
 import dev.praetor.migration.replay.Replica;
 import dev.praetor.migration.replay.UntranslatedException;
 import dev.praetor.model.migration.MigrationRecord;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.phase.PhaseGate;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class ReplicaTest {
     }
 
     private Replica replica(int port) {
-        return new Replica(
+        return new Replica(ProxySettingsValidator.NONE, 
                 clusters.node(port).consensus(), clusters.standby(port).consul()::members);
     }
 
@@ -90,7 +91,7 @@ final class ReplicaTest {
 
     @Test
     void needsToKnowConsulsRelease() {
-        Replica blind = new Replica(clusters.node(1).consensus(), List::of);
+        Replica blind = new Replica(ProxySettingsValidator.NONE, clusters.node(1).consensus(), List::of);
 
         assertThatThrownBy(() -> blind.reset(term, 1)).hasMessageContaining("must run one minor release");
     }

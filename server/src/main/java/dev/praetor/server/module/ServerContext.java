@@ -33,6 +33,7 @@ import java.util.function.UnaryOperator;
  * @param events broadcasts events in the LAN pool
  * @param nodeNames resolves a Raft peer's ID to its node name
  * @param meshCa the mesh CA, which initializes on first use
+ * @param proxySettings validates the settings that become Envoy configuration
  * @param quota limits the size of the state
  * @param agentlessReserved whether the node name {@code agentless} is reserved
  * @param settingStored whether the Raft log has this server's value of a cluster setting, given its name
@@ -51,7 +52,7 @@ public record ServerContext(
         AllMembers members,
         EventBroadcast events,
         UnaryOperator<String> nodeNames,
-        MeshCa meshCa,
+        MeshCa meshCa, ProxySettingsValidator proxySettings,
         StoreQuota quota,
         BooleanSupplier agentlessReserved,
         Predicate<String> settingStored) {

@@ -24,6 +24,7 @@ import dev.praetor.model.config.gateway.BoundAPIGatewayListener;
 import dev.praetor.model.config.gateway.InlineCertificateConfigEntry;
 import dev.praetor.server.endpoint.binding.BoundGateways;
 import dev.praetor.server.endpoint.config.SubmittedEntries;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.FindEntries;
@@ -41,7 +42,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Checks config entries, the discovery chains and API gateways that they form, and proxy registrations. Pure. */
-final class MeshObjects {
+record MeshObjects(ProxySettingsValidator validator) {
     private static final String REWRITE = "Correct the entry with: consul config write";
 
     /** A chain's validity and size barely depend on these names. */
@@ -49,9 +50,7 @@ final class MeshObjects {
 
     private static final String TRUST_DOMAIN = "00000000-0000-0000-0000-000000000000.consul";
 
-    private MeshObjects() {}
-
-    static void entry(ConfigEntry entry, Problems problems) {
+    void entry(ConfigEntry entry, Problems problems) {
         String subject = subject(entry.kind(), entry.name());
         ConfigEntry rest = entry;
         if (entry instanceof ProxyConfigEntry proxies) {
@@ -64,13 +63,13 @@ final class MeshObjects {
             certificate(subject, certificate, problems);
         }
         // Consul stores escape hatches, routes and permissions that Envoy rejects.
-        String error = SubmittedEntries.error(rest);
+        String error = SubmittedEntries.error(rest, validator);
         if (!error.isEmpty()) {
             problems.warn(subject, "no proxy can use it: " + Problems.withoutValues(error), REWRITE);
         }
     }
 
-    static void instance(ServiceInstance instance, Problems problems) {
+    void instance(ServiceInstance instance, Problems problems) {
         List<EnvoyExtension> extensions = instance.service().proxy().envoyExtensions();
         if (extensions != null && !extensions.isEmpty()) {
             String subject = subject("proxy", instance.service().id()) + subject(" on node", instance.node());
@@ -79,13 +78,13 @@ final class MeshObjects {
     }
 
     /** Consul validates extensions when they are written, so one that Praetor cannot parse may work there. */
-    private static void extensions(
+    private void extensions(
             String subject, @Nullable List<EnvoyExtension> extensions, String fix, Problems problems) {
         if (extensions == null || extensions.isEmpty()) {
             return;
         }
         String error = SubmittedEntries.error(
-                new ServiceConfigEntryBuilder().envoyExtensions(extensions).build());
+                new ServiceConfigEntryBuilder().envoyExtensions(extensions).build(), validator);
         if (!error.isEmpty()) {
             problems.block(subject, Problems.withoutValues(error), fix);
         } else if (extensions.stream()

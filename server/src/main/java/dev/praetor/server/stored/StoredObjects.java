@@ -8,6 +8,7 @@ import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.server.ca.vault.CredentialPolicy;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.settings.ServerSettings;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
@@ -67,10 +68,12 @@ public final class StoredObjects {
     public record Scan(Problems problems, long heapBytes) {}
 
     private final @Nullable Host host;
+private final MeshObjects mesh;
     private final Set<Object> passed = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** @param host null if unknown, in which case the files that the CA needs are only reported */
-    public StoredObjects(@Nullable Host host) {
+    public StoredObjects(@Nullable Host host, ProxySettingsValidator validator) {
+this.mesh = new MeshObjects(validator);
         this.host = host;
     }
 
@@ -82,9 +85,9 @@ public final class StoredObjects {
     }
 
     /** Returns whether {@link #check} would let a state with this service instance pass. */
-    public static boolean isUsable(NodeService service) {
+    public static boolean isUsable(NodeService service, ProxySettingsValidator validator) {
         Problems problems = new Problems();
-        attempt("service", problems, () -> MeshObjects.instance(new ServiceInstance("", service), problems));
+        attempt("service", problems, () -> new MeshObjects(validator).instance(new ServiceInstance("", service), problems));
         return !problems.blocks();
     }
 
@@ -138,7 +141,7 @@ public final class StoredObjects {
     private void checkEach(StateReader state, Problems problems) {
         checkOnce(state, AclTables.POLICIES, problems, AclObjects::policy);
         checkOnce(state, QueryTables.QUERIES, problems, QueryObjects::query);
-        checkOnce(state, ConfigTables.ENTRIES, problems, MeshObjects::entry);
+        checkOnce(state, ConfigTables.ENTRIES, problems, mesh::entry);
         checkOnce(state, PeeringTables.PEERINGS, problems, TrustObjects::peering);
         checkOnce(state, PeeringTables.BUNDLES, problems, TrustObjects::bundle);
         // These checks cost less than remembering their rows.
@@ -147,7 +150,7 @@ public final class StoredObjects {
         attempt(
                 CatalogTables.SERVICES.name(),
                 problems,
-                () -> forEach(state, CatalogTables.SERVICES, instance -> MeshObjects.instance(instance, problems)));
+                () -> forEach(state, CatalogTables.SERVICES, instance -> mesh.instance(instance, problems)));
         MeshObjects.legacyIntentions(state, problems);
     }
 

@@ -28,6 +28,7 @@ import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.server.ca.CaClient;
 import dev.praetor.server.ca.vault.CredentialPolicy;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.route.LeaderHold;
 import dev.praetor.server.route.Placement;
 import dev.praetor.server.stored.StoredObjects;
@@ -108,7 +109,7 @@ class LocalSnapshotsTest {
                 Runnable::run,
                 new SnapshotSettings(directory.resolve("restore"), maxStateBytes, minFreeBytes, 2),
                 new CredentialPolicy(ConnectSettings.DEFAULT, Map.of()),
-                state -> new StoredObjects(new StoredObjects.Host(ConnectSettings.DEFAULT, true))
+                state -> new StoredObjects(new StoredObjects.Host(ConnectSettings.DEFAULT, true), ProxySettingsValidator.NONE)
                         .check(state)
                         .summary());
         return new RoutedSnapshots(

@@ -13,6 +13,7 @@ import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.snapshot.RestoreProposals;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
@@ -43,7 +44,7 @@ class InheritedSnapshotTest {
                     new RestoreProposals(consensus, consensus.leadership().term());
             ArchiveReader.read(archive, state -> proposals.restore("test", state));
 
-            assertThat(new StoredObjects(new StoredObjects.Host(ConnectSettings.DEFAULT, true))
+            assertThat(new StoredObjects(new StoredObjects.Host(ConnectSettings.DEFAULT, true), ProxySettingsValidator.NONE)
                             .check(consensus.snapshot())
                             .findings())
                     .extracting(Finding::message)

@@ -29,6 +29,7 @@ import dev.praetor.model.query.QueryTemplateOptions;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.server.ca.CaClient;
 import dev.praetor.server.ca.vault.CredentialPolicy;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.config.ConfigTables;
@@ -75,10 +76,10 @@ class StoredObjectsTest {
 
     /** Checks the state twice and its snapshot once, which must all agree. */
     private String report() throws IOException {
-        StoredObjects objects = new StoredObjects(host);
+        StoredObjects objects = new StoredObjects(host, ProxySettingsValidator.NONE);
         List<Finding> findings = objects.check(state()).findings();
         assertThat(objects.check(state()).findings()).isEqualTo(findings);
-        assertThat(new StoredObjects(host).scan(stream()).problems().findings()).isEqualTo(findings);
+        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE).scan(stream()).problems().findings()).isEqualTo(findings);
         return findings.stream()
                 .map(each -> each.level() + ": " + each.message())
                 .collect(Collectors.joining("\n"));
@@ -223,7 +224,7 @@ class StoredObjectsTest {
                         .formatted(side, level, level + 1));
             }
         }
-        assertThat(new StoredObjects(host).check(state()).summary())
+        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE).check(state()).summary())
                 .startsWith("Praetor cannot use discovery chain \"a0\"");
     }
 
@@ -281,10 +282,10 @@ class StoredObjectsTest {
         var config =
                 new CAConfigurationBuilder().provider("vault").config(vault).build();
         tables.put(CaTables.CONFIG, config);
-        assertThat(new StoredObjects(null).scan(stream()).problems().summary())
+        assertThat(new StoredObjects(null, ProxySettingsValidator.NONE).scan(stream()).problems().summary())
                 .startsWith("Review")
                 .contains(file);
-        assertThat(new StoredObjects(host).scan(stream()).problems().summary())
+        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE).scan(stream()).problems().summary())
                 .startsWith("Praetor cannot use")
                 .contains(file, "not a file in an allowed directory");
 
@@ -308,7 +309,7 @@ class StoredObjectsTest {
                             .value(Bytes.of("value"))
                             .build());
         }
-        assertThat(new StoredObjects(host).scan(stream()).heapBytes())
+        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE).scan(stream()).heapBytes())
                 .isCloseTo(state().heapBytes(), withinPercentage(2));
     }
 }

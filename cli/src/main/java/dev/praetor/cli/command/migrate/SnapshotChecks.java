@@ -7,6 +7,7 @@ import dev.praetor.cli.client.StreamedDownload;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.terminal.Progress;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.mesh.dryrun.SidecarSettingsValidator;
 import dev.praetor.migration.preflight.LanAgent;
 import dev.praetor.migration.preflight.QuotaCheck;
 import dev.praetor.model.doctor.Finding;
@@ -25,7 +26,7 @@ final class SnapshotChecks {
     /** @param config the new servers' configuration, if it is known */
     static List<Finding> run(
             ConsulClient agent, Terminal terminal, List<LanAgent> agents, @Nullable RuntimeConfig config) {
-        StoredObjects objects = new StoredObjects(config == null ? null : host(config));
+        StoredObjects objects = new StoredObjects(config == null ? null : host(config), new SidecarSettingsValidator());
         List<Finding> findings = new ArrayList<>();
         try (Progress progress = Progress.start(terminal, done -> "Checking a snapshot: " + Progress.bytes(done, 0))) {
             long size = StreamedDownload.read(

@@ -14,9 +14,10 @@ import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
+import dev.praetor.server.module.ProxySettingsValidator;
 
 /** Writes a config entry. Returns true if it was written or an identical entry already exists. */
-public record ConfigEntryApply(Proposals proposals, VirtualIpActivation virtualIps)
+public record ConfigEntryApply(Proposals proposals, VirtualIpActivation virtualIps, ProxySettingsValidator validator)
         implements ServiceMethod<ConfigEntryRequest, Boolean> {
 
     @Override
@@ -26,7 +27,7 @@ public record ConfigEntryApply(Proposals proposals, VirtualIpActivation virtualI
         }
         ConfigEntry entry = EntryHash.withHash(validate(request.entry()));
         EntryPermissions.requireWrite(permissions, entry);
-        String error = SubmittedEntries.error(entry);
+        String error = SubmittedEntries.error(entry, validator);
         if (error.isEmpty()) {
             error = DerivedWork.error(entry, proposals.state());
         }

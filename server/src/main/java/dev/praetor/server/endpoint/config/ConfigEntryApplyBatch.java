@@ -19,6 +19,7 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.config.ApplyConfigBatch;
 import dev.praetor.state.config.ConfigEntryStateModule;
@@ -31,7 +32,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Writes several config entries atomically, or reports what the write would do. Both need the permissions of the single
  * writes, and both first try the write on a private copy of the state, so an invalid batch does not reach the log.
  */
-record ConfigEntryApplyBatch(Proposals proposals, Executor executor, ImpactAnalyzer.Environment environment)
+record ConfigEntryApplyBatch(Proposals proposals, Executor executor, ProxySettingsValidator validator, @Nullable ImpactAnalyzer analyzer, ImpactAnalyzer.Environment environment)
         implements ServiceMethod<ConfigBatchRequest, ConfigBatchResponse> {
 
     /** A response, and the writes that must be committed before it is sent. */
@@ -104,7 +104,7 @@ record ConfigEntryApplyBatch(Proposals proposals, Executor executor, ImpactAnaly
             ConfigEntry stored = ConfigTables.lookup(before).find(entry.kind(), entry.name());
             EntryPermissions.requireWrite(permissions, entry);
             EntryPermissions.requireWriteStored(permissions, entry, stored, before);
-            String error = SubmittedEntries.error(entry);
+            String error = SubmittedEntries.error(entry, validator);
             if (error.isEmpty()) {
                 error = DerivedWork.error(entry, before);
             }
@@ -178,10 +178,7 @@ record ConfigEntryApplyBatch(Proposals proposals, Executor executor, ImpactAnaly
     }
 
     private @Nullable ProxyImpact impact(StateSnapshot before, StateSnapshot after, Permissions permissions) {
-        return ServiceLoader.load(ImpactAnalyzer.class, ImpactAnalyzer.class.getClassLoader())
-                .findFirst()
-                .map(analyzer -> analyzer.compare(before, after, environment, permissions.authorizer()))
-                .orElse(null);
+        return analyzer == null ? null : analyzer.compare(before, after, environment, permissions.authorizer());
     }
 
     private static ConfigBatchResponse rejected(

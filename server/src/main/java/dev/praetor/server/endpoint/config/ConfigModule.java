@@ -12,14 +12,17 @@ import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
 import dev.praetor.server.watch.Watches;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Config entries: their methods, and the initial entries from the agent's configuration. */
 public final class ConfigModule implements ServerModule {
 
     private final StatusBarrier status;
+private final @Nullable ImpactAnalyzer analyzer;
 
     /** @param statusWritten completes once the status of API gateways and routes reflects all committed writes */
-    public ConfigModule(Supplier<Reply<Void>> statusWritten) {
+    public ConfigModule(Supplier<Reply<Void>> statusWritten, @Nullable ImpactAnalyzer analyzer) {
+this.analyzer = analyzer;
         this.status = new StatusBarrier(statusWritten);
     }
 
@@ -30,14 +33,14 @@ public final class ConfigModule implements ServerModule {
         registry.method(
                 ConfigMethods.APPLY,
                 () -> requirePrimary(context),
-                new ConfigEntryApply(proposals, new VirtualIpActivation(context)));
+                new ConfigEntryApply(proposals, new VirtualIpActivation(context), context.proxySettings()));
         AclSettings acl = context.settings().acl();
         registry.method(
                 ConfigMethods.APPLY_BATCH,
                 () -> requirePrimary(context),
                 new ConfigEntryApplyBatch(
                         proposals,
-                        context.tools().readExecutor(),
+                        context.tools().readExecutor(), context.proxySettings(), analyzer,
                         new ImpactAnalyzer.Environment(
                                 context.datacenter(),
                                 context.settings().connect().domain(),

@@ -6,7 +6,7 @@ import dev.praetor.state.StateSnapshot;
 
 /**
  * Predicts how proxies react to a change. The implementation needs the Envoy resources, which are above this module, so
- * it is found with a {@link java.util.ServiceLoader} on the first dry run.
+ * the agent passes it in {@code ServerExtensions}.
  */
 public interface ImpactAnalyzer {
 

@@ -5,8 +5,7 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.config.rule.PermissionCheck;
-import java.util.List;
-import java.util.ServiceLoader;
+import dev.praetor.server.module.ProxySettingsValidator;
 
 /**
  * The checks that apply only to entries that clients write. Replicated, restored and logged entries skip them, because
@@ -16,29 +15,18 @@ public final class SubmittedEntries {
 
     private SubmittedEntries() {}
 
-    private static final class Loaded {
-        static final List<ProxySettingsValidator> VALIDATORS =
-                ServiceLoader.load(ProxySettingsValidator.class, ProxySettingsValidator.class.getClassLoader()).stream()
-                        .map(ServiceLoader.Provider::get)
-                        .toList();
-    }
-
     /** Returns why a client may not write an entry, or an empty string. */
-    public static String error(ConfigEntry entry) {
+    public static String error(ConfigEntry entry, ProxySettingsValidator validator) {
         String error = entry instanceof ServiceConfigEntry ? ServicePolicy.error(entry.meta()) : "";
-        return error.isEmpty() ? proxySettingsError(entry) : error;
+        return error.isEmpty() ? proxySettingsError(entry, validator) : error;
     }
 
     /** Returns the errors in the settings that become Envoy configuration, or an empty string. */
-    private static String proxySettingsError(ConfigEntry entry) {
+    private static String proxySettingsError(ConfigEntry entry, ProxySettingsValidator validator) {
         if (entry instanceof ServiceIntentionsConfigEntry intentions) {
             return PermissionCheck.error(intentions);
         }
 
-        return String.join(
-                "; ",
-                Loaded.VALIDATORS.stream()
-                        .flatMap(validator -> validator.errors(entry).stream())
-                        .toList());
+        return String.join("; ", validator.errors(entry));
     }
 }
