@@ -24,7 +24,7 @@ import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.model.wire.Codecs;
 
-/** The RPC methods of the mesh CA (wire-rpc.md section 5). Each of them initializes the CA on first use. */
+/** The RPC methods of the mesh CA (wire-rpc.md section 5). All but one initialize the CA on first use. */
 public final class ConnectCaMethods {
 
     /** Reads the trust domain and the trusted roots, which are public. */
@@ -37,6 +37,11 @@ public final class ConnectCaMethods {
             Routing.openRead(),
             DCSpecificRequestCodec.INSTANCE,
             IndexedCARootsCodec.INSTANCE);
+
+    /** Like {@link #ROOTS}, but returns no roots if the CA is unused. Consul and releases before 0.7.0 lack it. */
+    public static final Method<DCSpecificRequest, IndexedCARoots> STORED_ROOTS = new Method<>(
+            "Praetor.StoredRoots", Feature.BASELINE, PermissionRules.none(), RateClass.READ, Routing.openRead(),
+            DCSpecificRequestCodec.INSTANCE, IndexedCARootsCodec.INSTANCE);
 
     /** Signs a leaf certificate. The kind of SPIFFE ID in the request decides which permission it needs. */
     public static final Method<CASignRequest, IssuedCert> SIGN = new Method<>(

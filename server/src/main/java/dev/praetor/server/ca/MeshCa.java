@@ -23,12 +23,15 @@ import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.connect.CaTables;
 import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's mesh CA. It initializes on first use, so a cluster without a mesh writes nothing and loads no
- * cryptography. Methods fail with {@link RpcException}; those for the leader throw {@link NotLeaderException} on other
+ * A server's mesh CA. It initializes on first use, here or in the primary datacenter, so a cluster without a mesh
+ * writes nothing and loads no cryptography.
+ * Methods fail with {@link RpcException}; those for the leader throw {@link NotLeaderException} on other
  * servers. Thread-safe.
  */
 public final class MeshCa implements LeaderTask {
@@ -148,9 +151,18 @@ public final class MeshCa implements LeaderTask {
     public void start(long term) {
         ConnectSettings settings = tools.settings().connect();
         if (settings.enabled() && (settings.eager() || CaTables.config(tools.state()) != null)) {
-            // The manager logs a failure and retries.
-            managerFor(term).ready().whenDone(_ -> {});
+            initializeInBackground(term);
         }
+    }
+
+    /** Returns the leader task that initializes a secondary datacenter's CA once the primary has a root. */
+    public LeaderTask primaryRootWatch(BooleanSupplier primaryRunsConsul, Executor executor) {
+        return new PrimaryRootWatch(tools, primaryRunsConsul, this::initializeInBackground, executor);
+    }
+
+    /** The manager logs a failure and retries. */
+    private void initializeInBackground(long term) {
+        managerFor(term).ready().whenDone(_ -> {});
     }
 
     @Override

@@ -203,6 +203,27 @@ class SecondaryCaTest {
                 .isEqualTo(primaryCa.roots().trustDomain());
     }
 
+    @Test
+    void getsAnIntermediateAsSoonAsThePrimaryHasARoot() throws GeneralSecurityException {
+        primaryIsUp = false;
+        ca.primaryRootWatch(() -> false, Runnable::run).start(secondary.node.consensus().leadership().term());
+        primaryIsUp = true;
+        passHours(2);
+        assertThat(CaTables.config(primary.node.consensus().snapshot())).isNull();
+        assertThat(CaTables.config(secondary.node.consensus().snapshot())).isNull();
+
+        CARoot root = primaryCa.activeRoot();
+        secondary.advance(Duration.ofSeconds(1));
+        primaryIsUp = false;
+        assertThat(CaClient.trusts(root, leaf())).isTrue();
+    }
+
+    @Test
+    void readsTheRootOfAConsulPrimaryWithConsulsMethod() {
+        ca.primaryRootWatch(() -> true, Runnable::run).start(secondary.node.consensus().leadership().term());
+        assertThat(activeRoot().id()).isEqualTo(primaryCa.activeRoot().id());
+    }
+
     private void passHours(int hours) {
         for (int hour = 0; hour < hours; hour++) {
             primary.advance(Duration.ofHours(1));

@@ -1,6 +1,8 @@
 package dev.praetor.server.endpoint.ca;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.gossip.MemberStatus;
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.connect.CaErrors;
 import dev.praetor.model.connect.IndexedCARoots;
@@ -28,6 +30,10 @@ public final class CaModule implements ServerModule {
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
         MeshCa ca = registry.leaderTask("connect_ca", _ -> context.meshCa());
+        if (!context.isPrimaryDatacenter() && context.settings().connect().enabled()) {
+            registry.leaderTask("primary_root_watch", executor -> ca.primaryRootWatch(() -> primaryRunsConsul(context), executor));
+        }
+        registry.method(ConnectCaMethods.STORED_ROOTS, ca::requireEnabled, (request, _) -> readRoots(context, request.options()));
         registry.method(ConnectCaMethods.ROOTS, ca::requireEnabled, (request, _) -> roots(context, request.options()));
         registry.method(
                 ConnectCaMethods.SIGN,
@@ -50,6 +56,11 @@ public final class CaModule implements ServerModule {
         });
     }
 
+    private static boolean primaryRunsConsul(ServerContext context) {
+        return context.pools().members().stream().anyMatch(member -> member.status() == MemberStatus.ALIVE
+            && member.tag("dc").equals(context.settings().primary().name()) && !PraetorTag.isSet(member));
+    }
+
     private static void requirePrimary(ServerContext context) {
         context.meshCa().requireEnabled();
         if (!context.isPrimaryDatacenter()) {
@@ -66,15 +77,18 @@ public final class CaModule implements ServerModule {
                 : context.meshCa().initialize().then(_ -> storedRoots(context, options));
     }
 
-    private static Reply<RpcResponse<IndexedCARoots>> storedRoots(ServerContext context, QueryOptions options) {
+    private static Reply<RpcResponse<IndexedCARoots>> readRoots(ServerContext context, QueryOptions options) {
         return context.watches()
                 .read(
                         Read.row(
                                 new ListCaRoots(),
                                 (roots, meta) -> new IndexedCARoots(
                                         roots.activeRootId(), roots.trustDomain(), roots.roots(), meta)),
-                        options)
-                .map(response -> {
+                        options);
+    }
+
+    private static Reply<RpcResponse<IndexedCARoots>> storedRoots(ServerContext context, QueryOptions options) {
+        return readRoots(context, options).map(response -> {
                     // A snapshot without a CA was restored during the query. The retry creates a new one.
                     if (response.value().trustDomain().isEmpty()
                             && !response.value().meta().notModified()) {
