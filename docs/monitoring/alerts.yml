@@ -160,8 +160,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The certificate of {{ $labels.instance }} has less than 30 days left"
-          description: Renew it and run "praetor reload", or check the agent's log if it renews automatically.
+          summary: "The certificate of {{ $labels.instance }}, or its CA, has less than 30 days left"
+          description: Run "praetor doctor" on that agent for the file and the fix.
 
       - alert: PraetorMeshRootExpiring
         expr: (consul_mesh_active_root_ca_expiry != 0) < 30 * 86400
@@ -171,6 +171,78 @@ groups:
         annotations:
           summary: "The service mesh root certificate of {{ $labels.job }} has less than 30 days left"
           description: See docs/mesh/certificates.md#rotate-the-root.
+
+      - alert: PraetorDatacenterUnreachable
+        expr: max by (job, datacenter) (consul_praetor_federation_servers) == 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} reaches no server of {{ $labels.datacenter }}"
+          description: Run "praetor doctor" in both datacenters, and see docs/operate/failures/unreachable-datacenter.md.
+
+      - alert: PraetorReplicationStopped
+        expr: max by (job, kind) (consul_praetor_replication_failing) == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} has stopped replicating {{ $labels.kind }}"
+          description: Revocations in the primary datacenter may not apply. Run "praetor doctor" for the error.
+
+      - alert: PraetorPeeringBroken
+        expr: max by (job, peer_name) (consul_praetor_peering_broken) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} gets no updates from its peer {{ $labels.peer_name }}"
+          description: Run "praetor doctor" in both clusters.
+
+      - alert: PraetorMeshCaFailing
+        expr: max by (job) (consul_praetor_mesh_ca_failing) == 1
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The service mesh CA of {{ $labels.job }} cannot get or renew its signing certificate"
+          description: Run "praetor doctor" for the error and the time that is left.
+
+      - alert: PraetorLeafRenewalFailing
+        expr: max by (job, instance, kind, service) (consul_leaf_certs_cert_renewal_failure) == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot renew the certificate of the {{ $labels.kind }} {{ $labels.service }}"
+          description: The agent's log has the error.
+
+      - alert: PraetorGatewayCertificateExpiring
+        expr: min by (job) (consul_praetor_mesh_inline_certificate_expiry) < 30 * 86400
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An inline-certificate entry of {{ $labels.job }} has less than 30 days left"
+          description: Run "praetor doctor" for its name, and replace or delete it.
+
+      - alert: PraetorAgentTokenExpiring
+        expr: consul_praetor_agent_token_expiry < 4 * 3600
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The {{ $labels.kind }} token of {{ $labels.instance }} is rejected, or has less than four hours left"
+          description: Replace it with "praetor acl set-agent-token".
+
+      - alert: PraetorProxyDenied
+        expr: consul_xds_server_denied > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} rejects the token of a proxy, which keeps its old intentions and certificate"
+          description: Run "praetor connect proxies" on that agent, and restart the proxy with a valid token.
 
       - alert: PraetorLongGcPause
         expr: consul_runtime_max_gc_pause_ns > 300e6

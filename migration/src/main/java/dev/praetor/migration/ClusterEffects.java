@@ -91,7 +91,12 @@ final class ClusterEffects implements Effects {
         this.peers = new PeerRedirect(
                 router, context.datacenter(), context.settings().nodeName());
         this.log = new ClusterLogEffects(
-                context, receiver, new LogSources(), new Replica(context.proxySettings(), context.consensus(), consul::members), copying, term);
+                context,
+                receiver,
+                new LogSources(),
+                new Replica(context.proxySettings(), context.consensus(), consul::members),
+                copying,
+                term);
         this.term = term;
     }
 

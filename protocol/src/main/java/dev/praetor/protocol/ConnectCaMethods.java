@@ -40,8 +40,13 @@ public final class ConnectCaMethods {
 
     /** Like {@link #ROOTS}, but returns no roots if the CA is unused. Consul and releases before 0.7.0 lack it. */
     public static final Method<DCSpecificRequest, IndexedCARoots> STORED_ROOTS = new Method<>(
-            "Praetor.StoredRoots", Feature.BASELINE, PermissionRules.none(), RateClass.READ, Routing.openRead(),
-            DCSpecificRequestCodec.INSTANCE, IndexedCARootsCodec.INSTANCE);
+            "Praetor.StoredRoots",
+            Feature.BASELINE,
+            PermissionRules.none(),
+            RateClass.READ,
+            Routing.openRead(),
+            DCSpecificRequestCodec.INSTANCE,
+            IndexedCARootsCodec.INSTANCE);
 
     /** Signs a leaf certificate. The kind of SPIFFE ID in the request decides which permission it needs. */
     public static final Method<CASignRequest, IssuedCert> SIGN = new Method<>(

@@ -53,6 +53,17 @@ public final class RecoveryMethods {
             DCSpecificRequestCodec.INSTANCE,
             Codecs.list(FindingCodec.INSTANCE));
 
+    /** Returns the findings about the tasks that run on the leader. Releases before 0.7.0 lack it. */
+    public static final Method<DCSpecificRequest, List<Finding>> LEADER_FINDINGS = new Method<>(
+            "Praetor.LeaderFindings",
+            Feature.BASELINE,
+            PermissionRules.of(check(OPERATOR, READ)),
+            RateClass.EXEMPT,
+            Routing.leaderless(
+                    DCSpecificRequest::datacenter, request -> request.options().token()),
+            DCSpecificRequestCodec.INSTANCE,
+            Codecs.list(FindingCodec.INSTANCE));
+
     /** Returns the receiving server's settings, which {@code doctor} compares. Releases before 0.5.0 lack it. */
     public static final Method<DCSpecificRequest, SettingsReport> SETTINGS = new Method<>(
             "Praetor.ServerSettings",

@@ -34,17 +34,28 @@ public record ServerExtensions(
         List<ServerModule> modules,
         Function<Consensus, CallObserver> callObserver,
         boolean peeringEnabled,
-        PeerStreams.@Nullable Factory peerStreams, ProxySettingsValidator proxySettings, @Nullable ImpactAnalyzer proxyImpact,
+        PeerStreams.@Nullable Factory peerStreams,
+        ProxySettingsValidator proxySettings,
+        @Nullable ImpactAnalyzer proxyImpact,
         @Nullable Relay relay,
         @Nullable MigrationControl migration) {
 
     /** For a server without an agent. */
-    public static final ServerExtensions NONE =
-            new ServerExtensions(Features.SUPPORTED, List.of(), _ -> CallObserver.NONE, true, null, ProxySettingsValidator.NONE, null, null, null);
+    public static final ServerExtensions NONE = new ServerExtensions(
+            Features.SUPPORTED,
+            List.of(),
+            _ -> CallObserver.NONE,
+            true,
+            null,
+            ProxySettingsValidator.NONE,
+            null,
+            null,
+            null);
 
     /** Returns a copy for a server that migrates from Consul. The added modules must include the relay. */
     public ServerExtensions migrating(Relay standby, @Nullable MigrationControl control, List<ServerModule> added) {
         List<ServerModule> all = Stream.concat(modules.stream(), added.stream()).toList();
-        return new ServerExtensions(features, all, callObserver, peeringEnabled, peerStreams, proxySettings, proxyImpact, standby, control);
+        return new ServerExtensions(
+                features, all, callObserver, peeringEnabled, peerStreams, proxySettings, proxyImpact, standby, control);
     }
 }

@@ -169,7 +169,8 @@ public final class ServerNode implements AutoCloseable {
                 builtIn.heartbeats.members(),
                 new PoolBroadcast(tools.pools().lan()),
                 new NodeNames(consensus, tools.pools().lan(), settings),
-                new MeshCa(caTools, routing.router), extensions.proxySettings(),
+                new MeshCa(caTools, routing.router),
+                extensions.proxySettings(),
                 writes.quota(),
                 () -> builtIn.agentless.isNameReserved(consensus.snapshot()),
                 builtIn.clusterSettings::isStored);
@@ -368,6 +369,11 @@ public final class ServerNode implements AutoCloseable {
 
     public CleanupModule cleanup() {
         return builtIn.cleanup;
+    }
+
+    /** Returns the parts that the modules share, for metrics. */
+    public ServerContext context() {
+        return context;
     }
 
     /** Returns the mesh CA. */

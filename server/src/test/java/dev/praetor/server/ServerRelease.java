@@ -19,6 +19,15 @@ public record ServerRelease(Set<Feature> features, List<ServerModule> extraModul
     public static final ServerRelease CURRENT = new ServerRelease(Features.SUPPORTED, List.of());
 
     ServerExtensions extensions() {
-        return new ServerExtensions(features, extraModules, _ -> CallObserver.NONE, true, null, ProxySettingsValidator.NONE, null, null, null);
+        return new ServerExtensions(
+                features,
+                extraModules,
+                _ -> CallObserver.NONE,
+                true,
+                null,
+                ProxySettingsValidator.NONE,
+                null,
+                null,
+                null);
     }
 }

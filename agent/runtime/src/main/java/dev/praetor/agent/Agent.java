@@ -6,6 +6,7 @@ import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.edge.DnsServer;
 import dev.praetor.agent.doctor.DoctorEndpoint;
 import dev.praetor.agent.doctor.FeatureChecks;
+import dev.praetor.agent.doctor.TokenExpiryMonitor;
 import dev.praetor.agent.event.UserEvents;
 import dev.praetor.agent.exec.RemoteExec;
 import dev.praetor.agent.http.Routes;
@@ -56,7 +57,18 @@ public final class Agent implements AutoCloseable {
         restart = new PlannedRestart(agent, local, mesh.certificates());
         restart.register(http.guard());
         new AdoptEndpoint(agent).register(http.guard());
-        new DoctorEndpoint(agent.config, agent.tls, agent::pools, agent.clock, agent.timers, features, mesh.proxies())
+        var tokens = new TokenExpiryMonitor(agent.config, agent.tokens, agent.permissions, agent.clock);
+        tokens.begin(agent.timers, agent.metrics);
+        new DoctorEndpoint(
+                        agent.config,
+                        agent.tls,
+                        agent::pools,
+                        agent.clock,
+                        agent.timers,
+                        features,
+                        tokens,
+                        mesh.proxies(),
+                        mesh.certificates())
                 .register(agent.routes, http.api(), http.guard());
         RemoteExec.register(events, agent.config, agent.router, agent.tokens::ofAgent, agent.blocking);
         DnsServer dns = DnsPort.install(agent, dnsSettings, http.cache());

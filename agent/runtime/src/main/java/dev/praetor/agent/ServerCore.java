@@ -178,7 +178,9 @@ record ServerCore(
                         config.node().datacenter(),
                         () -> raft.leadership().leading()),
                 config.settings().get(MeshKeys.PEERING_ENABLED),
-                LeaderStreams::new, new SidecarSettingsValidator(), new ProxyImpactAnalyzer(),
+                LeaderStreams::new,
+                new SidecarSettingsValidator(),
+                new ProxyImpactAnalyzer(),
                 null,
                 null);
     }

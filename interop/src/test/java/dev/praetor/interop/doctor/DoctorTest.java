@@ -419,12 +419,13 @@ final class DoctorTest {
     }
 
     @Test
-    @Cures(Problem.PEERING_FAILING)
+    @Cures({Problem.PEERING_FAILING, Problem.PEERING_TERMINATED})
     void peering() throws Exception {
         Node east = node("east").configure("role", "server = true\nbootstrap = true\ndatacenter = \"east\"");
         east.configure("grpc", "ports { grpc_tls = %d }".formatted(east.port("grpc_tls")))
                 .start();
-        Doctor west = node("west").dev().start().doctor();
+        Node dialer = node("west").dev().start();
+        Doctor west = dialer.doctor();
         String token = east.doctor().prepare("peering", "generate-token", "-name=west");
         west.prepare("peering", "establish", "-name=east", "-peering-token=" + token);
         eventually(
@@ -433,7 +434,14 @@ final class DoctorTest {
         east.close();
         Fix peering = west.finds(Problem.PEERING_FAILING, "Check that the other cluster runs");
         assertThat(peering.run()).contains("FAILING");
+        assertThat(dialer.metrics()).containsPattern("consul_praetor_peering_broken.*peer_name=\"east\".* 1");
         east.start();
         peering.clears();
+
+        east.doctor().prepare("peering", "delete", "-name=west");
+        Fix terminated = west.finds(Problem.PEERING_TERMINATED, "peering delete -name east");
+        terminated.run();
+        terminated.clears();
+        assertThat(dialer.metrics()).doesNotContain("peering_broken");
     }
 }

@@ -21,12 +21,17 @@ import dev.praetor.build.Ports;
 import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 final class Node implements AutoCloseable {
     private static final List<String> PORTS =
             List.of("http", "https", "server", "serf_lan", "serf_wan", "dns", "grpc_tls");
+
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final Path directory;
     private final String address;
@@ -55,6 +63,7 @@ final class Node implements AutoCloseable {
             bind_addr = "%s"
             data_dir = "%s"
             retry_interval = "1s"
+            telemetry { prometheus_retention_time = "1h" }
             autopilot { server_stabilization_time = "1s", cleanup_dead_servers = false }
             ports { http = %d, server = %d, serf_lan = %d, serf_wan = %d, dns = %d }
             """.formatted(
@@ -127,6 +136,17 @@ final class Node implements AutoCloseable {
 
     Doctor doctor(String secret) {
         return new Doctor(Map.of("CONSUL_HTTP_ADDR", "127.0.0.1:" + port("http"), "CONSUL_HTTP_TOKEN", secret));
+    }
+
+    CompletableFuture<String> get(String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port("http") + path))
+                .header("X-Consul-Token", token)
+                .build();
+        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(HttpResponse::body);
+    }
+
+    String metrics() {
+        return get("/v1/agent/metrics?format=prometheus").join();
     }
 
     void setClockError(Duration error) {

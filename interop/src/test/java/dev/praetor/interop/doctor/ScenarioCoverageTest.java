@@ -18,6 +18,7 @@ final class ScenarioCoverageTest {
                         SettingsDoctorTest.class,
                         ReplicaDoctorTest.class,
                         DiskDoctorTest.class,
+                        FederationDoctorTest.class,
                         Class.forName("dev.praetor.interop.fault.OldCopyFaultTest"),
                         Class.forName("dev.praetor.interop.migration.DoctorWithConsulTest"))
                 .flatMap(test -> Stream.of(test.getDeclaredMethods()))

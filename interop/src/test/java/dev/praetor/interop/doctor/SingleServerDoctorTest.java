@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class SingleServerDoctorTest {
     private static final String NARROW = "aaaaaaaa-0000-4000-8000-000000000002";
+    private static final String ACCESSOR = "aaaaaaaa-0000-4000-8000-000000000003";
 
     @TempDir
     private Path directory;
@@ -49,9 +50,16 @@ final class SingleServerDoctorTest {
 
     @Test
     @Cures({
-        Problem.GOSSIP_UNENCRYPTED, Problem.GOSSIP_ENCRYPTION_OPTIONAL, Problem.TLS_NOT_REQUIRED,
-        Problem.RPC_CERTIFICATE_EXPIRED, Problem.CERTIFICATE_EXPIRED, Problem.CERTIFICATE_NOT_YET_VALID,
-        Problem.ACLS_DISABLED, Problem.DNS_WITHOUT_TOKEN, Problem.DNS_MISSES_AGENTLESS
+        Problem.GOSSIP_UNENCRYPTED,
+        Problem.GOSSIP_ENCRYPTION_OPTIONAL,
+        Problem.TLS_NOT_REQUIRED,
+        Problem.RPC_CERTIFICATE_EXPIRED,
+        Problem.CERTIFICATE_EXPIRED,
+        Problem.CERTIFICATE_NOT_YET_VALID,
+        Problem.ACLS_DISABLED,
+        Problem.DNS_WITHOUT_TOKEN,
+        Problem.DNS_MISSES_AGENTLESS,
+        Problem.CERTIFICATE_EXPIRING
     })
     void security() throws Exception {
         try (Node server = server().start()) {
@@ -96,6 +104,12 @@ final class SingleServerDoctorTest {
                 expired.clears();
             }
             server.setClockError(Duration.ZERO);
+
+            Fix expiring = doctor.finds(Problem.CERTIFICATE_EXPIRING, "Replace cert_file");
+            Certificates.server(rpc, ca, 90);
+            Certificates.server(https, ca, 90);
+            expiring.run();
+            expiring.clears();
 
             Fix acls = doctor.finds(Problem.ACLS_DISABLED, "restart them");
             server.configure("acl", "acl { enabled = true, default_policy = \"deny\" }")
@@ -234,10 +248,11 @@ final class SingleServerDoctorTest {
     }
 
     @Test
-    @Cures(Problem.MESH_CA_INVALID)
+    @Cures({Problem.MESH_CA_INVALID, Problem.MESH_ROOT_EXPIRING, Problem.GATEWAY_CERTIFICATE_EXPIRING})
     void meshCa() throws Exception {
         try (Node server = server().start()) {
             Doctor doctor = server.doctor();
+            gatewayCertificate(server);
             Path root = Certificates.ca(directory, 20, "spiffe://test.consul");
             Path config = Files.writeString(
                     directory.resolve("ca.json"), """
@@ -245,6 +260,12 @@ final class SingleServerDoctorTest {
                         """.formatted(jsonText(root), jsonText(Certificates.keyOf(root))));
             doctor.prepare("connect", "ca", "set-config", "-config-file=" + config);
 
+            Fix expiring = doctor.finds(Problem.MESH_ROOT_EXPIRING, "docs/mesh/certificates.md#rotate-the-root");
+            expiring.runWith(Files.writeString(
+                    directory.resolve("generated.json"), "{\"Provider\": \"consul\", \"Config\": {}}"));
+            expiring.clears();
+
+            doctor.prepare("connect", "ca", "set-config", "-config-file=" + config);
             server.setClockError(Duration.ofDays(21));
             Fix expired = doctor.finds(Problem.MESH_CA_INVALID, "docs/mesh/certificates.md#rotate-the-root");
             expired.runWith(Files.writeString(config, """
@@ -254,28 +275,51 @@ final class SingleServerDoctorTest {
         }
     }
 
+    private void gatewayCertificate(Node server) throws IOException {
+        server.doctor().prepare("config", "write", inlineCertificate(10).toString());
+        Fix expiring = server.doctor().finds(Problem.GATEWAY_CERTIFICATE_EXPIRING, "Put a new certificate");
+        assertThat(expiring.message()).contains("shop at ");
+        assertThat(server.metrics()).containsPattern("consul_praetor_mesh_inline_certificate_expiry 86\\d{4}\n");
+        expiring.runWith(inlineCertificate(100));
+        expiring.clears();
+        assertThat(server.metrics()).containsPattern("consul_praetor_mesh_inline_certificate_expiry 8.6\\d*e");
+    }
+
+    private Path inlineCertificate(int days) throws IOException {
+        Path file = directory.resolve("shop.pem");
+        Certificates.server(file, Certificates.ca(directory, 365), days);
+        return Files.writeString(
+                directory.resolve("shop.json"), """
+                    {"Kind": "inline-certificate", "Name": "shop", "Certificate": "%s", "PrivateKey": "%s"}
+                    """.formatted(jsonText(file), jsonText(Certificates.keyOf(file))));
+    }
+
     private static String jsonText(Path file) throws IOException {
         return Files.readString(file).replace("\n", "\\n");
     }
 
     @Test
-    @Cures(Problem.PROXY_DISCONNECTED)
+    @Cures({Problem.PROXY_DISCONNECTED, Problem.PROXY_DENIED})
     void proxy() throws Exception {
         String envoy = EnvoyBinary.path();
         List<Integer> ports = Ports.free(3);
         try (Node server = server()) {
-            Doctor doctor = server.configure("grpc", """
-                ports { grpc = %d, grpc_tls = %d }
-                service {
-                  name = "web-proxy"
-                  kind = "connect-proxy"
-                  port = %d
-                  proxy { destination_service_name = "web" }
-                  check { ttl = "1h", status = "passing" }
-                }
-                """.formatted(ports.get(0), server.port("grpc_tls"), ports.get(1)))
+            Doctor doctor = server.useToken("root")
+                    .configure("grpc", """
+                        acl { enabled = true, tokens { initial_management = "root" } }
+                        ports { grpc = %d, grpc_tls = %d }
+                        service {
+                          name = "web-proxy"
+                          kind = "connect-proxy"
+                          port = %d
+                          proxy { destination_service_name = "web" }
+                          check { ttl = "1h", status = "passing" }
+                        }
+                        """.formatted(ports.get(0), server.port("grpc_tls"), ports.get(1)))
                     .start()
                     .doctor();
+            doctor.prepare(
+                    "acl", "token", "create", "-service-identity=web", "-secret=" + NARROW, "-accessor=" + ACCESSOR);
             assertThat(doctor.report())
                     .as("the built-in proxy is healthy without a stream too, but never dials the TLS port")
                     .extracting(Finding::id)
@@ -285,19 +329,30 @@ final class SingleServerDoctorTest {
             new Socket(InetAddress.getLoopbackAddress(), server.port("grpc_tls")).close();
             Fix proxy = doctor.finds(Problem.PROXY_DISCONNECTED, "-proxy-id web-proxy");
             // Without -bootstrap, the command would replace this process with Envoy.
-            Path bootstrap = Files.writeString(
-                    directory.resolve("envoy.json"), proxy.run("-bootstrap", "-admin-bind=127.0.0.1:" + ports.get(2)));
-            Process process = new ProcessBuilder(
-                            envoy, "-c", bootstrap.toString(), "--disable-hot-restart", "--concurrency", "1")
-                    .redirectErrorStream(true)
-                    .redirectOutput(directory.resolve("envoy.log").toFile())
-                    .start();
-            try {
+            String admin = "-admin-bind=127.0.0.1:" + ports.get(2);
+            Fix denied;
+            try (var _ = startEnvoy(envoy, proxy.run("-bootstrap", admin, "-token=" + NARROW))) {
                 proxy.clears();
-            } finally {
-                process.destroyForcibly().waitFor();
+                doctor.prepare("acl", "token", "delete", "-accessor-id=" + ACCESSOR);
+                denied = doctor.finds(Problem.PROXY_DENIED, "-proxy-id web-proxy");
+                assertThat(doctor.run("connect", "proxies").output())
+                        .contains("its token was rejected", "ACL not found");
+                assertThat(server.metrics()).contains("xds_server_denied 1");
+            }
+            try (var _ = startEnvoy(envoy, denied.run("-bootstrap", admin, "-token=root"))) {
+                denied.clears();
             }
         }
+    }
+
+    private AutoCloseable startEnvoy(String binary, String bootstrap) throws IOException {
+        Path file = Files.writeString(directory.resolve("envoy.json"), bootstrap);
+        Process process = new ProcessBuilder(
+                        binary, "-c", file.toString(), "--disable-hot-restart", "--concurrency", "1")
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("envoy.log").toFile())
+                .start();
+        return () -> process.destroyForcibly().waitFor();
     }
 
     @Test

@@ -74,7 +74,7 @@ final class AlertRulesTest {
 
         slowMachines();
         faultyDisks();
-        differingReplica();
+        conditionalSeries();
         failingServices();
         blockedRegistration();
         frequentElections();
@@ -172,12 +172,24 @@ final class AlertRulesTest {
                 () -> real.with("process_open_fds", series -> 0.9 * real.beside(series, "process_max_fds")));
     }
 
-    /** {@code ReplicaDoctorTest} shows that a real difference produces this series. */
-    private void differingReplica() {
+    /** The tests of {@code doctor} show that the real failures produce these series. */
+    private void conditionalSeries() {
+        assertFiresWith("PraetorReplicaDiffers", "consul_praetor_replica_differs", 1);
+        assertFiresWith("PraetorDatacenterUnreachable", "consul_praetor_federation_servers", 0);
+        assertFiresWith("PraetorReplicationStopped", "consul_praetor_replication_failing", 1);
+        assertFiresWith("PraetorPeeringBroken", "consul_praetor_peering_broken", 1);
+        assertFiresWith("PraetorMeshCaFailing", "consul_praetor_mesh_ca_failing", 1);
+        assertFiresWith("PraetorLeafRenewalFailing", "consul_leaf_certs_cert_renewal_failure", 1);
+        assertFiresWith("PraetorGatewayCertificateExpiring", "consul_praetor_mesh_inline_certificate_expiry", 86400);
+        assertFiresWith("PraetorAgentTokenExpiring", "consul_praetor_agent_token_expiry", 0);
+        assertFiresWith("PraetorProxyDenied", "consul_xds_server_denied", 1);
+    }
+
+    private void assertFiresWith(String alert, String metric, double value) {
         Scrape real = scrape();
         Map<String, Double> values = new TreeMap<>(real.values());
-        values.put("consul_praetor_replica_differs{job=\"dc1\",instance=\"s1\",server=\"s3\",table=\"kvs\"}", 1.0);
-        assertFires("PraetorReplicaDiffers", real, () -> new Scrape(values, real.counters()));
+        values.put(metric + "{job=\"dc1\",instance=\"s1\"}", value);
+        assertFires(alert, real, () -> new Scrape(values, real.counters()));
     }
 
     /** {@code DiskDoctorTest} shows that real faults raise these gauges. */

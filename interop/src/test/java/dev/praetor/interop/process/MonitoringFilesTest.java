@@ -28,6 +28,18 @@ final class MonitoringFilesTest {
     private static final String TELEMETRY =
             "-hcl=telemetry { prometheus_retention_time = \"10m\", disable_hostname = true }";
 
+    /** These have a series only with a feature or a failure. The tests of {@code doctor} find each on a running server. */
+    private static final Set<String> CONDITIONAL = Set.of(
+            "consul_praetor_replica_differs",
+            "consul_praetor_federation_servers",
+            "consul_praetor_replication_failing",
+            "consul_praetor_peering_broken",
+            "consul_praetor_mesh_ca_failing",
+            "consul_leaf_certs_cert_renewal_failure",
+            "consul_praetor_mesh_inline_certificate_expiry",
+            "consul_praetor_agent_token_expiry",
+            "consul_xds_server_denied");
+
     @TempDir
     private Path directory;
 
@@ -38,8 +50,8 @@ final class MonitoringFilesTest {
         Set<String> dashboard =
                 names(String.valueOf(JsonTree.parse(Files.readAllBytes(files.resolve("dashboard.json")))));
         assertThat(alerts).contains("consul_server_isLeader");
-        // This one has a series only while a server differs. ReplicaDoctorTest finds it on a running server.
-        assertThat(alerts.remove("consul_praetor_replica_differs")).isTrue();
+        assertThat(alerts).containsAll(CONDITIONAL);
+        alerts.removeAll(CONDITIONAL);
         assertThat(alerts.remove(CLIENT_METRIC)).isTrue();
         assertThat(dashboard).contains("consul_raft_commitTime");
         List<String> flags = List.of(

@@ -4,6 +4,7 @@ import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.task.Tasks;
+import dev.praetor.envoy.proxy.ProxyKey;
 import dev.praetor.grpc.BidiStreamHandler;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
@@ -53,6 +54,7 @@ public final class AdsServer implements BidiStreamHandler {
                 agent,
                 new Graphs(agent, pool),
                 new NameBudget(HeapShare.XDS_NAMES.bytes(), HeapShare.PENDING_XDS_NAMES.bytes()),
+                new DeniedProxies(),
                 new UpdateLimiter(updatesPerSecond, agent.clock(), agent.timers()),
                 metrics.sample("xds.server.streamStart"),
                 metrics.counter("xds.server.rejected"));
@@ -120,7 +122,19 @@ public final class AdsServer implements BidiStreamHandler {
                 .toList();
     }
 
+    /** Returns the proxies whose token was rejected recently, unless another stream of theirs is authorized. */
+    public List<ProxyStatus> denied() {
+        Set<ProxyKey> served = connected().stream()
+                .filter(status -> !status.service().isEmpty())
+                .map(status -> new ProxyKey(status.node(), status.proxyId()))
+                .collect(Collectors.toSet());
+        return context.denied().list(context.agent().clock().nanoTime()).stream()
+                .filter(status -> !served.contains(new ProxyKey(status.node(), status.proxyId())))
+                .toList();
+    }
+
     private void collect() {
+        metrics.gauge("xds.server.denied").set(denied().size());
         metrics.gauge("xds.server.streams", new Label("version", "v3")).set(streams.size());
         metrics.gauge("xds.server.streamsUnauthenticated").set((double)
                 streams.stream().filter(stream -> !stream.hasToken()).count());

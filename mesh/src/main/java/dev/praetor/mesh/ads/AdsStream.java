@@ -15,12 +15,14 @@ import dev.praetor.grpc.Status;
 import dev.praetor.mesh.graph.Result;
 import dev.praetor.mesh.source.Environment;
 import dev.praetor.mesh.source.Graphs;
+import dev.praetor.mesh.source.Registration;
 import dev.praetor.model.connect.ProxyStatus;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
             Environment agent,
             Graphs graphs,
             NameBudget names,
+            DeniedProxies denied,
             UpdateLimiter updates,
             Sample starts,
             Sample rejections) {}
@@ -139,6 +142,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
 
     @Override
     public void authorized() {
+        context.denied().remove(Objects.requireNonNull(proxy));
         chargeNames();
     }
 
@@ -321,6 +325,17 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
 
     @Override
     public void denied(Status denial) {
+        Registration registration = feed.registration();
+        if (proxy != null
+                && registration != null
+                && (denial.code() == Status.Code.UNAUTHENTICATED || denial.code() == Status.Code.PERMISSION_DENIED)) {
+            context.denied()
+                    .add(
+                            proxy,
+                            registration.identity(),
+                            denial.message(),
+                            context.agent().clock().nanoTime());
+        }
         end(denial);
     }
 

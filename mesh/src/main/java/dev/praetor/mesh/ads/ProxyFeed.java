@@ -102,6 +102,12 @@ final class ProxyFeed {
         return registration == null || observation == null ? "" : registration.identity();
     }
 
+    /** Returns the proxy's registration, or null if none was found yet. */
+    @Nullable
+    Registration registration() {
+        return registration;
+    }
+
     boolean isAuthorized() {
         return observation != null;
     }

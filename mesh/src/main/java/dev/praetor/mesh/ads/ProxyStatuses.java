@@ -21,6 +21,7 @@ public final class ProxyStatuses {
     /**
      * Lists the streams and the local proxies without one, in order of service, node and ID.
      *
+     * @param connected the open streams, and those that were denied
      * @param local the proxies that are registered with this agent
      */
     public static List<ProxyStatus> visible(

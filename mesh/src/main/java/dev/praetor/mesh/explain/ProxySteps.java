@@ -104,6 +104,9 @@ final class ProxySteps {
     }
 
     private static String fix(ProxyStatus status) {
+        if (status.wasDenied()) {
+            return "Restart the proxy with a token that has service:write on " + status.service() + ".";
+        }
         return switch (status.state()) {
             case ProxyStatus.DISCONNECTED ->
                 "Unless it uses the built-in proxy, start Envoy on " + status.node()

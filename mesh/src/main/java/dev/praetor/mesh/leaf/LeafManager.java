@@ -121,6 +121,17 @@ public final class LeafManager implements AutoCloseable {
         });
     }
 
+    /** Returns the certificates in use whose last renewal failed. */
+    public Reply<List<LeafKey>> failingRenewals() {
+        return Reply.by(
+                mailbox,
+                () -> leaves.values().stream()
+                        .map(Leaf::status)
+                        .filter(leaf -> leaf.failing() && leaf.timeLeft() != null)
+                        .map(LeafStatus::key)
+                        .toList());
+    }
+
     void measure(Consumer<List<LeafStatus>> meter) {
         mailbox.execute(
                 () -> meter.accept(leaves.values().stream().map(Leaf::status).toList()));

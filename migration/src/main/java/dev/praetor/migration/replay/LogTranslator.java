@@ -92,17 +92,18 @@ final class LogTranslator {
     private static final WriteRequest NO_TOKEN = new WriteRequest("");
 
     private final LogEntry entry;
-private final ProxySettingsValidator validator;
+    private final ProxySettingsValidator validator;
     private final int type;
 
     private LogTranslator(LogEntry entry, ProxySettingsValidator validator) {
-this.validator = validator;
+        this.validator = validator;
         this.entry = entry;
         type = entry.data().array()[0] & 0xff & ~IGNORE_UNKNOWN_FLAG;
     }
 
     /** Returns the write, or null if the entry does not change the state. */
-    static @Nullable ReplayedWrite translate(LogEntry entry, ProxySettingsValidator validator) throws UntranslatedException {
+    static @Nullable ReplayedWrite translate(LogEntry entry, ProxySettingsValidator validator)
+            throws UntranslatedException {
         if (entry.type() == LogEntry.NOOP
                 || entry.type() == LogEntry.BARRIER
                 || entry.type() == LogEntry.CONFIGURATION) {

@@ -24,7 +24,8 @@ final class ReplayBatch {
      * @param entries not empty
      * @throws UntranslatedException if the first entry cannot be translated
      */
-    static ReplayRequest next(long floor, int release, List<LogEntry> entries, ProxySettingsValidator validator) throws UntranslatedException {
+    static ReplayRequest next(long floor, int release, List<LogEntry> entries, ProxySettingsValidator validator)
+            throws UntranslatedException {
         long previous = entries.getFirst().index() - 1;
         long last = previous;
         long bytes = 0;

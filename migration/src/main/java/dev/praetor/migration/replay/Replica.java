@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replica {
     private final Consensus consensus;
     private final Supplier<List<ServerMember>> consulServers;
-private final ProxySettingsValidator validator;
+    private final ProxySettingsValidator validator;
     private volatile @Nullable Attempt attempt;
 
     /** @param floor the index of the restore that the attempt started from */
@@ -42,7 +42,7 @@ private final ProxySettingsValidator validator;
     /** @param consulServers lists Consul's servers in the LAN pool */
     public Replica(ProxySettingsValidator validator, Consensus consensus, Supplier<List<ServerMember>> consulServers) {
         this.validator = validator;
-this.consensus = consensus;
+        this.consensus = consensus;
         this.consulServers = consulServers;
     }
 
@@ -86,8 +86,8 @@ this.consensus = consensus;
             if (current == null || entries.get(done).index() <= 1) {
                 throw new IOException("cannot replay Consul's log: the entries do not follow a restored snapshot");
             }
-            ReplayRequest batch =
-                    ReplayBatch.next(current.floor(), current.release(), entries.subList(done, entries.size()), validator);
+            ReplayRequest batch = ReplayBatch.next(
+                    current.floor(), current.release(), entries.subList(done, entries.size()), validator);
             propose(term, batch);
             done += (int) (batch.next().index() - batch.previous());
         }

@@ -493,8 +493,8 @@ final class ReplayTest {
                 .build();
         var request = new ACLTokenBatchSetRequest(List.of(token), false, false, false, false);
 
-        assertThatThrownBy(
-                        () -> LogTranslator.translate(command(9, 17, request, ACLTokenBatchSetRequestCodec.INSTANCE), ProxySettingsValidator.NONE))
+        assertThatThrownBy(() -> LogTranslator.translate(
+                        command(9, 17, request, ACLTokenBatchSetRequestCodec.INSTANCE), ProxySettingsValidator.NONE))
                 .hasMessageContaining("ACLTokenSet with an object that Praetor cannot use");
     }
 

@@ -33,8 +33,10 @@ final class ReplicaTest {
     }
 
     private Replica replica(int port) {
-        return new Replica(ProxySettingsValidator.NONE, 
-                clusters.node(port).consensus(), clusters.standby(port).consul()::members);
+        return new Replica(
+                ProxySettingsValidator.NONE,
+                clusters.node(port).consensus(),
+                clusters.standby(port).consul()::members);
     }
 
     private void start() throws IOException {
@@ -91,7 +93,8 @@ final class ReplicaTest {
 
     @Test
     void needsToKnowConsulsRelease() {
-        Replica blind = new Replica(ProxySettingsValidator.NONE, clusters.node(1).consensus(), List::of);
+        Replica blind =
+                new Replica(ProxySettingsValidator.NONE, clusters.node(1).consensus(), List::of);
 
         assertThatThrownBy(() -> blind.reset(term, 1)).hasMessageContaining("must run one minor release");
     }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param service the service behind the proxy; empty if the proxy is not registered
  * @param state one of this record's constants
- * @param problems what the proxy is waiting for, what could not be configured, and what Envoy rejected
+ * @param problems what the proxy is waiting for, what could not be configured, and what Envoy rejected; for a
+ *     disconnected proxy, why its token was rejected
  * @param address the remote address of the stream
  * @param lastAcceptedAt when Envoy last acknowledged an update
  */
@@ -47,4 +48,9 @@ public record ProxyStatus(
     public static final String DISCONNECTED = "disconnected";
 
     public static final List<String> STATES = List.of(SYNCED, SYNCING, WAITING, DEGRADED, REJECTED, DISCONNECTED);
+
+    /** Returns whether the proxy has no stream because the agent rejects its token. */
+    public boolean wasDenied() {
+        return state.equals(DISCONNECTED) && !problems.isEmpty();
+    }
 }

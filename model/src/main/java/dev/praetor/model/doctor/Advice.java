@@ -17,6 +17,9 @@ public record Advice(Situation situation) {
     private static final String AFTER_OUTAGE = "Wait until the cluster accepts writes again, and repeat this check";
     private static final String LEAVE_DEV_MODE =
             "A dev agent is for development only. For production, create a cluster with: praetor init";
+    private static final String REACH_DATACENTER =
+            "Check that the datacenter has a leader, and that the servers here can reach its"
+                    + " ports 8300 and 8302, or its mesh gateways";
     private static final String REJOIN = "see docs/operate/failures/client-agents.md#rejoin-a-client-agent";
 
     public List<Finding> findings(List<Observation> observations) {
@@ -76,8 +79,7 @@ public record Advice(Situation situation) {
                         + " that this agent can reach their server port (8300) at an address in retry_join"
                         + ifEnrolledClient(". If this node was revoked, " + REJOIN);
             case HEARTBEAT_TOKEN_REJECTED ->
-                "Give this agent a token with node:write on its node: praetor acl set-agent-token agent SECRET. Also"
-                        + " put it in acl.tokens.agent, unless acl.enable_token_persistence is set";
+                "Give this agent a token with node:write on its node: " + setToken("agent");
             case NO_SERVER_KNOWN ->
                 "Start the servers, and check the gossip port (8301). If they have moved, add one to retry_join and"
                         + " restart this agent" + ifEnrolledClient(". If the cluster was rebuilt, " + REJOIN);
@@ -140,7 +142,34 @@ public record Advice(Situation situation) {
             case SETTING_UNUSABLE ->
                 write("That server's log has the reason. Set a valid value on a server, and run there: praetor reload");
 
-            case RPC_CERTIFICATE_EXPIRED, CERTIFICATE_EXPIRED -> renew(names);
+            case RPC_CERTIFICATE_EXPIRED, CERTIFICATE_EXPIRED, CERTIFICATE_EXPIRING -> renew(names);
+            case RENEWAL_FAILING ->
+                "Check the clock, and correct the error in this agent's log. The agent keeps retrying";
+            case MESH_ROOT_EXPIRING ->
+                write("Put a new CA configuration in a file (see docs/mesh/certificates.md#rotate-the-root),"
+                        + " and run in the primary datacenter: praetor connect ca set-config -config-file FILE");
+            case MESH_CA_FAILING ->
+                "Correct the error shown, such as an expired Vault token, or a replication token without"
+                        + " operator:write. The leader retries every minute";
+            case GATEWAY_CERTIFICATE_EXPIRING ->
+                write("Delete the entries that no gateway uses. Put a new certificate in each of the others,"
+                        + " and run: praetor config write FILE");
+            case AGENT_TOKEN_REJECTED, AGENT_TOKEN_EXPIRING ->
+                write("Create a replacement for each token, and set it, as in: " + setToken(first(subjects)));
+            case REPLICATION_STOPPED ->
+                "Correct the error shown. If the token is missing or rejected, create one in the primary (see"
+                        + " docs/operate/setup/wan-federation.md), and run on each server here: "
+                        + setToken("replication");
+            case PRIMARY_UNREACHABLE -> REACH_DATACENTER + ". Also check primary_datacenter and retry_join_wan";
+            case DATACENTER_UNREACHABLE ->
+                REACH_DATACENTER + ". If it is gone for good, remove each of its servers, as in:"
+                        + " praetor force-leave -wan -prune " + first(subjects);
+            case PEERING_TERMINATED ->
+                write("Peer the clusters again if you still need to, but first run: praetor peering delete -name "
+                        + first(subjects));
+            case PROXY_DENIED ->
+                "Restart each with a token that has service:write on its service, as in: praetor connect envoy"
+                        + " -token SECRET -proxy-id " + first(subjects);
             case CERTIFICATE_NOT_YET_VALID ->
                 subjects.isEmpty()
                         ? "Correct the clock of this machine, or of the server that issued the certificate"
@@ -230,6 +259,11 @@ public record Advice(Situation situation) {
                 write("Remove embedded = false from these servers, and give the snapshot_agent block a destination"
                         + " outside data_dir that all of them can write to. Then run on each: praetor reload");
         };
+    }
+
+    private static String setToken(String kind) {
+        return "praetor acl set-agent-token " + kind + " SECRET. Also put it in acl.tokens." + kind
+                + ", unless acl.enable_token_persistence is set";
     }
 
     private String enableRepair(String damaged) {

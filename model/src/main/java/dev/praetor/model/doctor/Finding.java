@@ -45,6 +45,7 @@ public record Finding(
             "grpc",
             "proxies",
             "dns",
+            "federation",
             "peering",
             "migration",
             "backup");

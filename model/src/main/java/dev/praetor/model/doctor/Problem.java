@@ -41,6 +41,9 @@ public enum Problem {
     STORE_FULL("store", "fail"),
     CA_EXPIRY_IMMINENT("certificates", "fail"),
     MESH_CA_INVALID("certificates", "fail"),
+    PRIMARY_UNREACHABLE("federation", "fail"),
+    REPLICATION_STOPPED("federation", "fail"),
+    MESH_CA_FAILING("certificates", "fail"),
     /** The peers. */
     PEERING_FAILING("peering", "fail"),
 
@@ -76,6 +79,18 @@ public enum Problem {
     /** The nodes that it waits for and that are not running. */
     CA_ROTATION_UNFINISHED("certificates", "warn"),
     CA_EXPIRING("certificates", "warn"),
+    /** The setting. */
+    CERTIFICATE_EXPIRING("certificates", "warn"),
+    MESH_ROOT_EXPIRING("certificates", "warn"),
+    GATEWAY_CERTIFICATE_EXPIRING("certificates", "warn"),
+    RENEWAL_FAILING("certificates", "warn"),
+    /** The kinds of token. The same holds for the next one. */
+    AGENT_TOKEN_REJECTED("acl", "warn"),
+    AGENT_TOKEN_EXPIRING("acl", "warn"),
+    /** Their servers in the WAN pool. */
+    DATACENTER_UNREACHABLE("federation", "warn"),
+    /** The peers. */
+    PEERING_TERMINATED("peering", "warn"),
     JAVA_VULNERABLE("runtime", "warn"),
     /** The missing settings. */
     TLS_NOT_REQUIRED("tls", "warn"),
@@ -88,7 +103,8 @@ public enum Problem {
     NO_GRPC_PORT("grpc", "warn"),
     /** The configuration directory, if this agent is affected. */
     GRPC_CLOSED_TO_PEERS("grpc", "warn"),
-    /** The proxies' IDs. */
+    /** The proxies' IDs. The same holds for the next one. */
+    PROXY_DENIED("proxies", "warn"),
     PROXY_DISCONNECTED("proxies", "warn"),
     DNS_USES_LAST_RESULTS("dns", "warn"),
     DNS_WITHOUT_TOKEN("dns", "warn"),
@@ -141,6 +157,24 @@ public enum Problem {
             case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, TOO_FEW_SERVERS, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();
             case UPGRADE_UNFINISHED -> cause.meansNoLeader() || cause == VOTERS_DOWN || cause == VERSIONS_DIFFER;
+            case PRIMARY_UNREACHABLE, DATACENTER_UNREACHABLE -> cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
+            case REPLICATION_STOPPED -> cause == PRIMARY_UNREACHABLE;
+            case MESH_CA_FAILING ->
+                cause == MESH_CA_INVALID || cause == PRIMARY_UNREACHABLE || cause == REPLICATION_STOPPED;
+            case MESH_ROOT_EXPIRING -> cause == MESH_CA_INVALID;
+            // No certificate outlives its CA.
+            case RENEWAL_FAILING ->
+                cause.meansNoLeader()
+                        || cause == CA_EXPIRED
+                        || cause == CA_EXPIRY_IMMINENT
+                        || cause == CA_EXPIRING
+                        || cause == MESH_CA_INVALID;
+            // A server that is behind, or a secondary that does not replicate, rejects valid tokens.
+            case AGENT_TOKEN_REJECTED ->
+                cause.meansNoLeader()
+                        || cause == REPLICATION_STOPPED
+                        || cause == HEARTBEATS_FAILING
+                        || cause == HEARTBEAT_TOKEN_REJECTED;
             case CA_EXPIRING -> cause == CA_ROTATION_UNFINISHED;
             // Only a leader that is in charge saves snapshots, and a restarted server sees no reports without one.
             case BACKUP_OVERDUE, NO_BACKUP ->

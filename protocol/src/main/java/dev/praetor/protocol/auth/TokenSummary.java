@@ -6,18 +6,25 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a token in the audit log. Holds no secret.
+ * Identifies a token in the audit log and in {@code doctor}. Holds no secret.
  *
  * @param description shortened to 256 characters
  * @param createTime {@code null} if the token is not stored
+ * @param expirationTime {@code null} if it does not expire
  */
 public record TokenSummary(
-        String accessorId, String description, @Nullable Instant createTime) {
+        String accessorId,
+        String description,
+        @Nullable Instant createTime,
+        @Nullable Instant expirationTime) {
 
     private static final int MAX_DESCRIPTION = 256;
 
     public static TokenSummary of(ACLToken token) {
         return new TokenSummary(
-                token.accessorId(), Excerpt.of(token.description(), MAX_DESCRIPTION), token.createTime());
+                token.accessorId(),
+                Excerpt.of(token.description(), MAX_DESCRIPTION),
+                token.createTime(),
+                token.expirationTime());
     }
 }

@@ -252,6 +252,10 @@ final class CaManager {
         return supervised(() -> transitions.storedConfig().then(config -> transitions.apply(config, working, false)));
     }
 
+    synchronized @Nullable String error() {
+        return lastFailure == null ? null : String.valueOf(lastFailure.getMessage());
+    }
+
     private synchronized @Nullable Throwable recentFailure() {
         return tools.clock().nanoTime() - lastFailureNanos < MIN_RETRY.toNanos() ? lastFailure : null;
     }
@@ -360,10 +364,10 @@ final class CaManager {
     private void warnOfExpiry(Authority working) {
         Instant now = tools.now();
         ExpiryThresholds thresholds = tools.settings().timings().certificateExpiry();
-        Level rootLevel = thresholds.level(working.root().notAfter(), now);
-        if (rootLevel != null && !working.provider().renewsRoot()) {
-            LOG.atLevel(rootLevel)
-                    .addKeyValue("expires", working.root().notAfter())
+        CaExpiry expiry = CaExpiry.of(working, tools);
+        if (expiry.rootLevel() != null) {
+            LOG.atLevel(expiry.rootLevel())
+                    .addKeyValue("expires", expiry.root())
                     .log("the mesh CA's root certificate is about to expire; rotate it with 'connect ca set-config'");
         }
         // A short-lived intermediate is always close to expiry, so warn only if its renewal is overdue.

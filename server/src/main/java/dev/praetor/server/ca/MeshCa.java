@@ -22,7 +22,6 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.connect.CaTables;
-import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -117,12 +116,12 @@ public final class MeshCa implements LeaderTask {
     /** Returns the expiry times, or null unless this server is the leader of an initialized CA. */
     public synchronized @Nullable CaExpiry expiry() {
         Authority authority = manager == null ? null : manager.current();
-        return authority == null
-                ? null
-                : new CaExpiry(
-                        Duration.between(tools.now(), authority.root().notAfter()),
-                        Duration.between(
-                                tools.now(), authority.signer().certificate().notAfter()));
+        return authority == null ? null : CaExpiry.of(authority, tools);
+    }
+
+    /** Returns why the leader's last attempt to initialize or renew the CA failed; null after a success, and on followers. */
+    public synchronized @Nullable String error() {
+        return manager == null ? null : manager.error();
     }
 
     private CaSigning signing() {

@@ -41,7 +41,7 @@ final class PrimaryRootWatch implements LeaderTask {
 
     @Override
     public void start(long newTerm) {
-term = newTerm;
+        term = newTerm;
         watch(0, 0);
     }
 
@@ -53,17 +53,25 @@ term = newTerm;
             schedule.after(BACKOFF.first(), () -> watch(0, 0));
             return;
         }
-        DCSpecificRequest request = new DCSpecificRequest(tools.settings().primary().name(), null, QuerySourceCodec.ZERO, "",
+        DCSpecificRequest request = new DCSpecificRequest(
+                tools.settings().primary().name(),
+                null,
+                QuerySourceCodec.ZERO,
+                "",
                 new QueryOptionsBuilder().minQueryIndex(index).build());
         Executor callbacks = schedule.callbacks();
         // Consul creates its root at startup, so a read has no side effect there.
-        query = tools.primary().call(primaryRunsConsul.getAsBoolean() ? ConnectCaMethods.ROOTS : ConnectCaMethods.STORED_ROOTS, request);
+        query = tools.primary()
+                .call(
+                        primaryRunsConsul.getAsBoolean() ? ConnectCaMethods.ROOTS : ConnectCaMethods.STORED_ROOTS,
+                        request);
         query.whenDone(outcome -> callbacks.execute(() -> {
             if (!(outcome instanceof Outcome.Success<IndexedCARoots>(IndexedCARoots roots))) {
                 // The replicators report an unreachable primary, and one without a mesh is not an error.
                 schedule.after(BACKOFF.exact(failures + 1L), () -> watch(0, failures + 1));
             } else if (roots.active() == null) {
-                schedule.after(BACKOFF.first(), () -> watch(Math.max(1, roots.meta().index()), 0));
+                schedule.after(
+                        BACKOFF.first(), () -> watch(Math.max(1, roots.meta().index()), 0));
             } else {
                 initialize.accept(term);
             }

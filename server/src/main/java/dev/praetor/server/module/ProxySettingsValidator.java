@@ -11,7 +11,6 @@ public interface ProxySettingsValidator {
     /** For a server without an agent, which configures no proxies. */
     ProxySettingsValidator NONE = _ -> List.of();
 
-
     /** Returns one message for each setting that no proxy could use. Pure. */
     List<String> errors(ConfigEntry entry);
 }

@@ -52,7 +52,8 @@ public record ServerContext(
         AllMembers members,
         EventBroadcast events,
         UnaryOperator<String> nodeNames,
-        MeshCa meshCa, ProxySettingsValidator proxySettings,
+        MeshCa meshCa,
+        ProxySettingsValidator proxySettings,
         StoreQuota quota,
         BooleanSupplier agentlessReserved,
         Predicate<String> settingStored) {

@@ -1,6 +1,7 @@
 package dev.praetor.server.recovery;
 
 import dev.praetor.base.Build;
+import dev.praetor.base.Lists;
 import dev.praetor.base.metrics.GcPauses;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.QuorumRecovery;
@@ -51,7 +52,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Diagnosis and recovery from lost quorum. */
@@ -107,6 +107,14 @@ public final class RecoveryModule implements ServerModule {
                         request.options().token(),
                         Access.READ,
                         permissions -> diagnose(context, servers, request, permissions)));
+        registry.method(
+                RecoveryMethods.LEADER_FINDINGS,
+                (request, _) -> authorized(
+                        servers,
+                        context,
+                        request.options().token(),
+                        Access.READ,
+                        _ -> Reply.of(advise(context, LeaderChecks.of(context)))));
         registry.method(
                 RecoveryMethods.SETTINGS,
                 (request, _) -> authorized(
@@ -178,6 +186,8 @@ public final class RecoveryModule implements ServerModule {
     private Reply<List<Finding>> diagnose(
             ServerContext context, StatusClient servers, DCSpecificRequest request, Permissions permissions)
             throws InterruptedException {
+        Reply<List<Observation>> federation = FederationCheck.run(context, DOCTOR_TIMEOUT);
+        Reply<List<Finding>> fromLeader = leaderFindings(context, servers, request);
         StatusSurvey survey = servers.survey(DOCTOR_TIMEOUT);
         List<Observation> observed = observe(context, servers, survey);
         KeyChecks keys = new KeyChecks(
@@ -186,6 +196,13 @@ public final class RecoveryModule implements ServerModule {
                 context.settings().acl().keyList());
         observed.add(keys.store(context.quota().usage()));
         observed.addAll(keys.rules(prefixes, invalidValues));
+        observed.addAll(LeaderChecks.of(context));
+        GatewayCertificates.check(
+                        context.consensus().snapshot(),
+                        permissions.authorizer(),
+                        context.settings().timings().certificateExpiry(),
+                        Instant.ofEpochMilli(context.clock().wallMillis()))
+                .ifPresent(observed::add);
         history.heavyKeys()
                 .map(heavy -> HistoryCheck.of(
                         heavy,
@@ -197,16 +214,27 @@ public final class RecoveryModule implements ServerModule {
                 context.consensus().leadership().leaderId().isEmpty()
                         ? Reply.of(List.of())
                         : compareSettings(context, servers, survey, request);
-        Set<Fact> facts = facts(context);
-        Reply<ReplicaReport> comparison = facts.contains(Fact.CONSUL_IN_CHARGE)
+        Reply<ReplicaReport> comparison = facts(context).contains(Fact.CONSUL_IN_CHARGE)
                 ? Reply.of(replicas.get())
                 : lastComparison(context, servers, request);
-        return compared.then(more -> comparison.map(report -> {
-            List<Observation> all = Stream.of(observed, more, ReplicaCheck.of(report))
-                    .flatMap(List::stream)
-                    .toList();
-            return new Advice(Situation.of(facts, all, List.of())).findings(all);
-        }));
+        return compared.map(more -> Lists.concat(observed, more))
+                .then(all -> comparison.map(report -> Lists.concat(all, ReplicaCheck.of(report))))
+                .then(all -> federation.map(more -> Lists.concat(all, more)))
+                .then(all -> fromLeader.map(more -> Lists.concat(advise(context, all), more)));
+    }
+
+    private List<Finding> advise(ServerContext context, List<Observation> observed) {
+        return new Advice(Situation.of(facts(context), observed, List.of())).findings(observed);
+    }
+
+    /** Other checks report a leader that does not respond, or that runs an earlier release. */
+    private static Reply<List<Finding>> leaderFindings(
+            ServerContext context, StatusClient servers, DCSpecificRequest request) {
+        String leader = context.consensus().leadership().leaderId();
+        return leader.isEmpty() || leader.equals(context.settings().nodeId())
+                ? Reply.of(List.of())
+                : servers.call(leader, RecoveryMethods.LEADER_FINDINGS, request, DOCTOR_TIMEOUT)
+                        .otherwise(_ -> Reply.of(List.of()));
     }
 
     /** A server forgets its comparisons when a repair restarts it, so one that knows no difference queries the leader. */

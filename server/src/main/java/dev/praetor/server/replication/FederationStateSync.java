@@ -37,6 +37,7 @@ final class FederationStateSync implements LeaderTask {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(2);
     private static final Duration PRUNE_INTERVAL = Duration.ofHours(1);
+    private static final String KIND = "mesh-gateways";
     private static final RaftIndex NO_INDEX = new RaftIndex(0, 0);
 
     private final ReplicationTools tools;
@@ -97,6 +98,7 @@ final class FederationStateSync implements LeaderTask {
                         || MeshGateways.areSame(
                                 gateways, replica.meshGateways() == null ? List.of() : replica.meshGateways()));
         if (known) {
+            tools.failures().clear(KIND);
             lastSeenIndex = newest;
             scheduleSync();
             return;
@@ -139,6 +141,7 @@ final class FederationStateSync implements LeaderTask {
                                 new WriteRequest(tools.settings().token().get())))
                 .whenDone(outcome -> {
                     if (outcome instanceof Outcome.Failure<Boolean>(Throwable cause)) {
+                        callbacks.execute(() -> tools.failures().record(KIND, String.valueOf(cause.getMessage())));
                         LOG.atWarn()
                                 .addKeyValue("error", String.valueOf(cause.getMessage()))
                                 .log("error performing anti-entropy sync of federation state");
@@ -162,6 +165,7 @@ final class FederationStateSync implements LeaderTask {
         callbacks.execute(() -> {
             pacing = successful ? pacing.succeeded() : pacing.failed();
             if (successful) {
+                tools.failures().clear(KIND);
                 reported = gateways;
                 lastSeenIndex = newest;
             }
@@ -187,5 +191,6 @@ final class FederationStateSync implements LeaderTask {
     @Override
     public void stop() {
         schedule.cancel();
+        tools.failures().clear(KIND);
     }
 }

@@ -53,7 +53,8 @@ public final class Replication {
             LeaderObserver metrics) {
         this.acl = acl;
         this.primary = new RoutedPrimary(settings.name(), router, others);
-        this.tools = new ReplicationTools(settings, primary, consensus, clock, timers, executor, metrics);
+        this.tools = new ReplicationTools(
+                settings, primary, consensus, clock, timers, executor, metrics, new ReplicationFailures());
         this.status = new AclReplicationTracker(settings, clock);
     }
 
@@ -133,5 +134,9 @@ public final class Replication {
     /** Returns the status of ACL replication. */
     public AclReplicationTracker status() {
         return status;
+    }
+
+    public ReplicationFailures failures() {
+        return tools.failures();
     }
 }

@@ -21,10 +21,11 @@ public record ReplicationTools(
         Clock clock,
         Timers timers,
         Executor executor,
-        LeaderObserver observer) {
+        LeaderObserver observer,
+        ReplicationFailures failures) {
 
     /** Returns a copy that uses the executor of one leader task. */
     ReplicationTools withExecutor(Executor taskExecutor) {
-        return new ReplicationTools(settings, primary, consensus, clock, timers, taskExecutor, observer);
+        return new ReplicationTools(settings, primary, consensus, clock, timers, taskExecutor, observer, failures);
     }
 }

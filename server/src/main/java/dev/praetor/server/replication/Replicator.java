@@ -78,6 +78,7 @@ public final class Replicator<S, R> implements LeaderTask {
     private void begin() {
         String secret = tools.settings().token().get();
         if (needsToken && secret.isEmpty()) {
+            tools.failures().record(kind.metric(), "the leader has no replication token");
             beginAfter(TOKEN_POLL_INTERVAL);
             return;
         }
@@ -97,6 +98,7 @@ public final class Replicator<S, R> implements LeaderTask {
             case Outcome.Success<Progress>(Progress reached) -> {
                 progress = reached;
                 pacing = pacing.succeeded();
+                tools.failures().clear(kind.metric());
                 observer.succeeded(reached.listed());
                 tools.observer().replicated(kind.metric(), reached.listed());
             }
@@ -105,6 +107,7 @@ public final class Replicator<S, R> implements LeaderTask {
                 pacing = pacing.failed();
                 String message = String.valueOf(cause.getMessage());
                 observer.failed(message);
+                tools.failures().record(kind.metric(), message);
                 tools.observer().replicationFailed(kind.metric());
                 LOG.atWarn()
                         .addKeyValue("error", message)
@@ -135,6 +138,7 @@ public final class Replicator<S, R> implements LeaderTask {
     @Override
     public void stop() {
         schedule.cancel();
+        tools.failures().clear(kind.metric());
         if (round != null) {
             round.cancel();
         }

@@ -78,8 +78,7 @@ record MeshObjects(ProxySettingsValidator validator) {
     }
 
     /** Consul validates extensions when they are written, so one that Praetor cannot parse may work there. */
-    private void extensions(
-            String subject, @Nullable List<EnvoyExtension> extensions, String fix, Problems problems) {
+    private void extensions(String subject, @Nullable List<EnvoyExtension> extensions, String fix, Problems problems) {
         if (extensions == null || extensions.isEmpty()) {
             return;
         }

@@ -68,12 +68,12 @@ public final class StoredObjects {
     public record Scan(Problems problems, long heapBytes) {}
 
     private final @Nullable Host host;
-private final MeshObjects mesh;
+    private final MeshObjects mesh;
     private final Set<Object> passed = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** @param host null if unknown, in which case the files that the CA needs are only reported */
     public StoredObjects(@Nullable Host host, ProxySettingsValidator validator) {
-this.mesh = new MeshObjects(validator);
+        this.mesh = new MeshObjects(validator);
         this.host = host;
     }
 
@@ -87,7 +87,10 @@ this.mesh = new MeshObjects(validator);
     /** Returns whether {@link #check} would let a state with this service instance pass. */
     public static boolean isUsable(NodeService service, ProxySettingsValidator validator) {
         Problems problems = new Problems();
-        attempt("service", problems, () -> new MeshObjects(validator).instance(new ServiceInstance("", service), problems));
+        attempt(
+                "service",
+                problems,
+                () -> new MeshObjects(validator).instance(new ServiceInstance("", service), problems));
         return !problems.blocks();
     }
 

@@ -206,7 +206,8 @@ class SecondaryCaTest {
     @Test
     void getsAnIntermediateAsSoonAsThePrimaryHasARoot() throws GeneralSecurityException {
         primaryIsUp = false;
-        ca.primaryRootWatch(() -> false, Runnable::run).start(secondary.node.consensus().leadership().term());
+        ca.primaryRootWatch(() -> false, Runnable::run)
+                .start(secondary.node.consensus().leadership().term());
         primaryIsUp = true;
         passHours(2);
         assertThat(CaTables.config(primary.node.consensus().snapshot())).isNull();
@@ -220,7 +221,8 @@ class SecondaryCaTest {
 
     @Test
     void readsTheRootOfAConsulPrimaryWithConsulsMethod() {
-        ca.primaryRootWatch(() -> true, Runnable::run).start(secondary.node.consensus().leadership().term());
+        ca.primaryRootWatch(() -> true, Runnable::run)
+                .start(secondary.node.consensus().leadership().term());
         assertThat(activeRoot().id()).isEqualTo(primaryCa.activeRoot().id());
     }
 

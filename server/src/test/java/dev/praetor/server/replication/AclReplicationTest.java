@@ -97,7 +97,8 @@ class AclReplicationTest {
                         public void replicationFailed(String kind) {
                             metrics.put(kind, -1L);
                         }
-                    }),
+                    },
+                    new ReplicationFailures()),
             status);
 
     /** The index replicated by the last round for each kind, or -1 if the round failed. */

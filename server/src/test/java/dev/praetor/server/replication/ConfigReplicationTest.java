@@ -57,7 +57,8 @@ class ConfigReplicationTest {
                     secondary.clock,
                     secondary.timers,
                     new RunToCompletion(),
-                    LeaderObserver.NONE),
+                    LeaderObserver.NONE,
+                    new ReplicationFailures()),
             false,
             Pacing::standard,
             RoundObserver.NONE);

@@ -110,7 +110,8 @@ class ConvergenceTest {
                 secondary.clock,
                 secondary.timers,
                 new RunToCompletion(),
-                LeaderObserver.NONE);
+                LeaderObserver.NONE,
+                new ReplicationFailures());
         tasks.addAll(AclReplication.tasks(tools, new AclReplicationTracker(settings, secondary.clock)));
         for (ReplicatedKind<?, ?> kind : List.of(
                 new ReplicatedConfigEntries(TestServer.DATACENTER, secondary.node.consensus()::snapshot),

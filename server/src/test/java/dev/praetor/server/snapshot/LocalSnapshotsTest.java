@@ -109,7 +109,8 @@ class LocalSnapshotsTest {
                 Runnable::run,
                 new SnapshotSettings(directory.resolve("restore"), maxStateBytes, minFreeBytes, 2),
                 new CredentialPolicy(ConnectSettings.DEFAULT, Map.of()),
-                state -> new StoredObjects(new StoredObjects.Host(ConnectSettings.DEFAULT, true), ProxySettingsValidator.NONE)
+                state -> new StoredObjects(
+                                new StoredObjects.Host(ConnectSettings.DEFAULT, true), ProxySettingsValidator.NONE)
                         .check(state)
                         .summary());
         return new RoutedSnapshots(

@@ -44,7 +44,8 @@ class InheritedSnapshotTest {
                     new RestoreProposals(consensus, consensus.leadership().term());
             ArchiveReader.read(archive, state -> proposals.restore("test", state));
 
-            assertThat(new StoredObjects(new StoredObjects.Host(ConnectSettings.DEFAULT, true), ProxySettingsValidator.NONE)
+            assertThat(new StoredObjects(
+                                    new StoredObjects.Host(ConnectSettings.DEFAULT, true), ProxySettingsValidator.NONE)
                             .check(consensus.snapshot())
                             .findings())
                     .extracting(Finding::message)

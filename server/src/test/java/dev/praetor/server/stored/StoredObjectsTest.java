@@ -79,7 +79,11 @@ class StoredObjectsTest {
         StoredObjects objects = new StoredObjects(host, ProxySettingsValidator.NONE);
         List<Finding> findings = objects.check(state()).findings();
         assertThat(objects.check(state()).findings()).isEqualTo(findings);
-        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE).scan(stream()).problems().findings()).isEqualTo(findings);
+        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE)
+                        .scan(stream())
+                        .problems()
+                        .findings())
+                .isEqualTo(findings);
         return findings.stream()
                 .map(each -> each.level() + ": " + each.message())
                 .collect(Collectors.joining("\n"));
@@ -224,7 +228,9 @@ class StoredObjectsTest {
                         .formatted(side, level, level + 1));
             }
         }
-        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE).check(state()).summary())
+        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE)
+                        .check(state())
+                        .summary())
                 .startsWith("Praetor cannot use discovery chain \"a0\"");
     }
 
@@ -282,10 +288,16 @@ class StoredObjectsTest {
         var config =
                 new CAConfigurationBuilder().provider("vault").config(vault).build();
         tables.put(CaTables.CONFIG, config);
-        assertThat(new StoredObjects(null, ProxySettingsValidator.NONE).scan(stream()).problems().summary())
+        assertThat(new StoredObjects(null, ProxySettingsValidator.NONE)
+                        .scan(stream())
+                        .problems()
+                        .summary())
                 .startsWith("Review")
                 .contains(file);
-        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE).scan(stream()).problems().summary())
+        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE)
+                        .scan(stream())
+                        .problems()
+                        .summary())
                 .startsWith("Praetor cannot use")
                 .contains(file, "not a file in an allowed directory");
 
@@ -309,7 +321,9 @@ class StoredObjectsTest {
                             .value(Bytes.of("value"))
                             .build());
         }
-        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE).scan(stream()).heapBytes())
+        assertThat(new StoredObjects(host, ProxySettingsValidator.NONE)
+                        .scan(stream())
+                        .heapBytes())
                 .isCloseTo(state().heapBytes(), withinPercentage(2));
     }
 }

@@ -145,11 +145,11 @@ public final class AuditLog implements RequestAuditor, AutoCloseable {
         if (!(outcome instanceof Outcome.Success<Permissions>(Permissions granted))) {
             return unidentified("");
         }
-        return granted.token() == null ? new TokenSummary(granted.accessorId(), "", null) : granted.token();
+        return granted.token() == null ? new TokenSummary(granted.accessorId(), "", null, null) : granted.token();
     }
 
     private static TokenSummary unidentified(String reason) {
-        return new TokenSummary("", reason, null);
+        return new TokenSummary("", reason, null, null);
     }
 
     /** Writes the queued events and closes the sinks. Blocks for a few seconds at most per sink. */

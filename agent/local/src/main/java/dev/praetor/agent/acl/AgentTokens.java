@@ -174,7 +174,8 @@ public final class AgentTokens {
         target.write(fromApi);
     }
 
-    private String secret(AgentToken kind) {
+    /** Returns the token that was set for one purpose, or an empty string. No other token stands in for it. */
+    public String secret(AgentToken kind) {
         StoredToken token = tokensByKind.get(kind);
         return token == null ? "" : token.secret();
     }

@@ -99,6 +99,11 @@ public final class MeshCertificates implements AutoCloseable {
         }
     }
 
+    /** See {@link LeafManager#failingRenewals}. */
+    public Reply<List<LeafKey>> failingRenewals() {
+        return isStarted() ? leaves().failingRenewals() : Reply.of(List.of());
+    }
+
     private synchronized boolean isStarted() {
         return started != null;
     }

@@ -6,6 +6,8 @@ import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.tls.CertificateExpiry;
+import dev.praetor.agent.tls.CertificateExpiryMonitor;
+import dev.praetor.base.pki.ExpiryThresholds;
 import dev.praetor.model.doctor.DiskUsage;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
@@ -47,14 +49,29 @@ record AgentChecks(
             return Observation.ok("certificates", node + " has no certificate files");
         }
         if (!now.isAfter(first.notAfter())) {
-            return Observation.ok(
-                    "certificates",
-                    "No certificate has expired; " + describe(first) + " is the first to expire, at "
-                            + first.notAfter());
+            return checkRemainingTime(first);
         }
         Problem problem =
                 securesRpc(first) && !reachesServers ? Problem.RPC_CERTIFICATE_EXPIRED : Problem.CERTIFICATE_EXPIRED;
         return problem.observed(describe(first) + " expired at " + first.notAfter(), replaceable(first));
+    }
+
+    private Observation checkRemainingTime(CertificateExpiry first) {
+        ExpiryThresholds thresholds = CertificateExpiryMonitor.thresholds(config);
+        for (CertificateExpiry each : certificates.stream()
+                .sorted(Comparator.comparing(CertificateExpiry::notAfter))
+                .toList()) {
+            String expires = describe(each) + " expires at " + each.notAfter();
+            if (each.level(thresholds, now) != null) {
+                return Problem.CERTIFICATE_EXPIRING.observed(expires, each.setting());
+            }
+            if (each.isRenewalOverdue(now)) {
+                return Problem.RENEWAL_FAILING.observed(expires + ", and should have been renewed by now");
+            }
+        }
+        return Observation.ok(
+                "certificates",
+                "No certificate has expired; " + describe(first) + " is the first to expire, at " + first.notAfter());
     }
 
     private String describe(CertificateExpiry certificate) {

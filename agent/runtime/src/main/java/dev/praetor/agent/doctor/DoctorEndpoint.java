@@ -1,6 +1,7 @@
 package dev.praetor.agent.doctor;
 
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
@@ -10,7 +11,6 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.join.CredentialFiles;
-import dev.praetor.agent.limit.TimeLimit;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.JavaRuntime;
@@ -38,6 +38,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.RecoveryMethods;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TimeLimit;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.recovery.Disks;
 import java.time.Duration;
@@ -60,7 +61,9 @@ public record DoctorEndpoint(
         Clock clock,
         Timers timers,
         FeatureChecks features,
-        AgentMesh mesh) {
+        TokenExpiryMonitor tokens,
+        AgentMesh mesh,
+        MeshCertificates certificates) {
     private static final Duration SERVER_TIMEOUT = Duration.ofMillis(3500);
 
     /** The token is resolved while the server is called, because a late response suggests that this is slow too. */
@@ -89,18 +92,23 @@ public record DoctorEndpoint(
                 new QueryOptionsBuilder().token(common.token(request)).build());
         Reply<List<Observation>> dns = optional(Reply.defer(features::dns));
         Reply<List<Observation>> peerings = optional(features.peerings(call.options(), common.caller(request)));
-        Reply<List<Observation>> proxies = mesh.wasTlsPortDialed()
-                ? optional(guard.permissions(request)
-                        .map(granted -> ProxyCheck.of(mesh.statuses(granted), mesh.localChecks())))
-                : Reply.of(List.of());
+        Reply<List<Observation>> proxies =
+                optional(Reply.defer(() -> guard.permissions(request)).then(this::checkMesh));
+        Reply<List<Observation>> ownTokens = optional(tokens.check());
         Reply<Permissions> token = within(TOKEN_TIMEOUT, Reply.defer(() -> guard.permissions(request)));
         return within(SERVER_TIMEOUT, api.router().call(RecoveryMethods.DOCTOR, call, common.caller(request)))
                 .map(RpcResponse::value)
                 .otherwise(cause -> withoutServers(token, guard, cause))
                 .then(servers -> dns.then(found -> peerings.map(more -> concat(found, more)))
+                        .then(found -> ownTokens.map(more -> concat(found, more)))
                         .then(found -> proxies.map(more -> concat(found, more)))
                         .then(found -> Reply.by(Thread::startVirtualThread, () -> diagnose(servers, found))))
                 .map(findings -> Response.json(JsonLists.encode(findings, FindingCodec.INSTANCE)));
+    }
+
+    private Reply<List<Observation>> checkMesh(Permissions granted) {
+        List<Observation> proxies = ProxyCheck.of(mesh.statuses(granted), mesh.localChecks(), mesh.wasTlsPortDialed());
+        return certificates.failingRenewals().map(leaves -> concat(proxies, LeafCheck.of(leaves, granted)));
     }
 
     /** Omits a check that cannot run, such as without a leader, which has its own finding. */

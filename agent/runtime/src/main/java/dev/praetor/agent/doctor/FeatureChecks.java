@@ -143,14 +143,24 @@ public record FeatureChecks(
         if (peerings.isEmpty()) {
             return List.of();
         }
-        List<String> failing = peerings.stream()
-                .filter(peering -> peering.state().equals(Peering.FAILING))
+        List<Observation> problems = new ArrayList<>();
+        List<String> failing = namesIn(Peering.FAILING, peerings);
+        if (!failing.isEmpty()) {
+            problems.add(
+                    Problem.PEERING_FAILING.observed("Peering is failing with " + String.join(", ", failing), failing));
+        }
+        List<String> terminated = namesIn(Peering.TERMINATED, peerings);
+        if (!terminated.isEmpty()) {
+            problems.add(Problem.PEERING_TERMINATED.observed(
+                    "These peers have deleted the peering: " + String.join(", ", terminated), terminated));
+        }
+        return problems.isEmpty() ? List.of(Observation.ok("peering", "No peering is failing")) : problems;
+    }
+
+    private static List<String> namesIn(String state, List<Peering> peerings) {
+        return peerings.stream()
+                .filter(peering -> peering.state().equals(state))
                 .map(Peering::name)
                 .toList();
-        return List.of(
-                failing.isEmpty()
-                        ? Observation.ok("peering", "No peering is failing")
-                        : Problem.PEERING_FAILING.observed(
-                                "Peering is failing with " + String.join(", ", failing), failing));
     }
 }

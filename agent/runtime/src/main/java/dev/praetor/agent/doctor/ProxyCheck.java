@@ -1,37 +1,52 @@
 package dev.praetor.agent.doctor;
 
+import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.connect.ProxyStatus;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The {@code doctor} check for an Envoy that no longer trusts the agent's certificate, such as after the machine joined a
- * new cluster. It keeps serving its old configuration, so its health checks still pass. Pure.
+ * The {@code doctor} check for an Envoy that runs without an xDS stream. It keeps serving its old intentions and
+ * certificate, so its health checks still pass. Pure.
  *
- * <p>The built-in proxy is also healthy without an xDS stream. But such an Envoy keeps dialing the TLS port, and the
- * built-in proxy never does, so the check runs only after a connection to that port.
+ * <p>If the agent rejects the Envoy's token, the status says so. If the Envoy no longer trusts the agent's certificate, it
+ * never identifies itself, and looks like the built-in proxy, which needs no stream. But such an Envoy keeps dialing the
+ * TLS port, and the built-in proxy never does.
  */
 final class ProxyCheck {
-
     private ProxyCheck() {}
 
-    /** Returns a warning, or nothing if every healthy proxy has an xDS stream. */
-    static List<Observation> of(List<ProxyStatus> proxies, List<HealthCheck> checks) {
+    static List<Observation> of(List<ProxyStatus> proxies, List<HealthCheck> checks, boolean tlsPortDialed) {
         Map<String, Boolean> passing = checks.stream()
                 .collect(Collectors.toMap(HealthCheck::serviceId, HealthCheck::isPassing, Boolean::logicalAnd));
-        List<String> stale = proxies.stream()
-                .filter(proxy -> proxy.state().equals(ProxyStatus.DISCONNECTED))
-                .map(ProxyStatus::proxyId)
-                .filter(id -> passing.getOrDefault(id, false))
-                .toList();
-        return stale.isEmpty()
-                ? List.of()
-                : List.of(Problem.PROXY_DISCONNECTED.observed(
-                        "These proxies run but get no configuration from this agent: " + String.join(", ", stale),
+        List<String> denied = new ArrayList<>();
+        List<String> stale = new ArrayList<>();
+        for (ProxyStatus proxy : proxies) {
+            if (proxy.wasDenied()) {
+                denied.add(proxy.proxyId());
+            } else if (tlsPortDialed
+                    && proxy.state().equals(ProxyStatus.DISCONNECTED)
+                    && passing.getOrDefault(proxy.proxyId(), false)) {
+                stale.add(proxy.proxyId());
+            }
+        }
+        return Lists.concat(
+                observe(
+                        Problem.PROXY_DENIED,
+                        "These proxies get no new intentions or certificates, because their token is rejected: ",
+                        denied),
+                observe(
+                        Problem.PROXY_DISCONNECTED,
+                        "These proxies run but get no configuration from this agent: ",
                         stale));
+    }
+
+    private static List<Observation> observe(Problem problem, String message, List<String> ids) {
+        return ids.isEmpty() ? List.of() : List.of(problem.observed(message + String.join(", ", ids), ids));
     }
 }

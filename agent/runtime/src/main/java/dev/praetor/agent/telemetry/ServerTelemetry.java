@@ -1,6 +1,7 @@
 package dev.praetor.agent.telemetry;
 
 import dev.praetor.base.metrics.Gauge;
+import dev.praetor.base.metrics.GaugeFamily;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.consensus.Consensus;
@@ -18,7 +19,6 @@ import dev.praetor.model.replicas.ReplicaDifference;
 import dev.praetor.server.ServerNode;
 import dev.praetor.server.agentless.CheckTracker;
 import dev.praetor.server.autopilot.AutopilotOverview;
-import dev.praetor.server.ca.CaExpiry;
 import dev.praetor.server.endpoint.health.Protection;
 import dev.praetor.server.peering.PeerStreams;
 import dev.praetor.state.StateSnapshot;
@@ -46,6 +46,7 @@ public final class ServerTelemetry implements Runnable {
     private final Gauge activeSessionTtls;
     private final Metrics metrics;
     private final StateTelemetry state;
+    private final MeshExpiryTelemetry meshExpiry;
     private boolean agentlessUsed;
     private long reportedExpiries;
     private boolean policiesUsed;
@@ -73,6 +74,7 @@ public final class ServerTelemetry implements Runnable {
         blockingQueries = metrics.gauge("rpc.queries_blocking");
         activeSessionTtls = metrics.gauge("session_ttl.active");
         state = new StateTelemetry(metrics, datacenter);
+        meshExpiry = new MeshExpiryTelemetry(metrics, server.context());
         metrics.collector(this);
     }
 
@@ -98,7 +100,8 @@ public final class ServerTelemetry implements Runnable {
         state.collect(log.snapshot(), server.storeUsage());
         collectStorage(log);
         collectCleanup();
-        collectCaExpiry();
+        meshExpiry.collect();
+        FederationTelemetry.collect(metrics, server.context());
         collectPeerings();
         collectAgentless();
         collectPolicies();
@@ -176,16 +179,23 @@ public final class ServerTelemetry implements Runnable {
     /** Only the leader has streams. */
     private void collectPeerings() {
         PeerStreams streams = server.peering().leader().current();
+        GaugeFamily broken = metrics.gaugeFamily("praetor.peering.broken");
         if (streams == null) {
+            broken.replace(Map.of());
             return;
         }
+        Map<List<Label>, Double> brokenPeers = new HashMap<>();
         for (Peering stored : PeeringTables.all(server.consensus().snapshot())) {
             Peering peering = streams.withStatus(stored);
             Label[] labels = {new Label("peer_name", peering.name()), new Label("peer_id", peering.id())};
             List<String> exported = peering.streamStatus().exportedServices();
             metrics.gauge("peering.exported_services", labels).set(exported == null ? 0 : exported.size());
             metrics.gauge("peering.healthy", labels).set(peering.state().equals(Peering.ACTIVE) ? 1 : 0);
+            if (peering.state().equals(Peering.FAILING) || peering.state().equals(Peering.TERMINATED)) {
+                brokenPeers.put(List.of(labels), 1.0);
+            }
         }
+        broken.replace(brokenPeers);
     }
 
     /** The gauge appears once cleanup has been enabled, and returns to 0 if a reload disables it. */
@@ -193,17 +203,6 @@ public final class ServerTelemetry implements Runnable {
         reportsCleanup |= server.cleanup().enabled();
         if (reportsCleanup) {
             metrics.gauge("praetor.cleanup.paused").set(server.cleanup().paused() ? 1 : 0);
-        }
-    }
-
-    /** Only the leader of an initialized CA reports these gauges. */
-    private void collectCaExpiry() {
-        CaExpiry expiry = server.meshCa().expiry();
-        if (expiry != null) {
-            metrics.gauge("mesh.active-root-ca.expiry")
-                    .set((double) expiry.root().toSeconds());
-            metrics.gauge("mesh.active-signing-ca.expiry")
-                    .set((double) expiry.signing().toSeconds());
         }
     }
 

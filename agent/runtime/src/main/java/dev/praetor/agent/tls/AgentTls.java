@@ -59,10 +59,11 @@ public final class AgentTls {
                 expiries.add(CertificateExpiry.ofChain(listener.certificateFile(), identity.chain()));
             }
             if (!cas.isEmpty()) {
+                List<X509Certificate> chain = identity == null ? List.of() : identity.chain();
                 expiries.add(
                         listener.caFile().isEmpty()
-                                ? CertificateExpiry.ofCas("ca_path", listener.caPath(), cas)
-                                : CertificateExpiry.ofCas("ca_file", listener.caFile(), cas));
+                                ? CertificateExpiry.ofCas("ca_path", listener.caPath(), cas, chain)
+                                : CertificateExpiry.ofCas("ca_file", listener.caFile(), cas, chain));
             }
             return expiries;
         }

@@ -2,9 +2,13 @@ package dev.praetor.agent.tls;
 
 import dev.praetor.base.pki.ExpiryThresholds;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * The expiry of a configured certificate file, and the warning to log as it approaches. Pure.
+ * The expiry of a configured certificate file. The log, the metric and {@code doctor} all use it. Pure.
  *
  * @param setting {@code cert_file}, {@code ca_file} or {@code ca_path}
  * @param file a file or directory
@@ -46,14 +50,47 @@ public record CertificateExpiry(String setting, String file, Instant notBefore, 
                 false);
     }
 
-    /** Returns the latest expiry among CAs, because CA files keep old certificates next to their replacements. */
-    public static CertificateExpiry ofCas(String setting, String file, List<X509Certificate> cas) {
-        return new CertificateExpiry(
-                setting,
-                file,
-                startTimes(cas).min(Comparator.naturalOrder()).orElse(Instant.MIN),
-                expiryTimes(cas).max(Comparator.naturalOrder()).orElse(Instant.MAX),
-                false);
+    /**
+     * Returns the validity of the CAs that a certificate chain depends on, up to its root. At each step the latest issuer
+     * applies, because CA files keep old certificates next to their replacements. If none of the CAs issued the chain,
+     * any could be in use, so the latest of all applies.
+     *
+     * @param chain the agent's own certificates; may be empty
+     */
+    public static CertificateExpiry ofCas(
+            String setting, String file, List<X509Certificate> cas, List<X509Certificate> chain) {
+        List<X509Certificate> unused = new ArrayList<>(cas);
+        List<X509Certificate> direct = cas.size() == 1 ? cas : issuers(chain, cas);
+        List<X509Certificate> step = direct.isEmpty() ? cas : direct;
+        Instant notBefore = Instant.MIN;
+        Instant notAfter = Instant.MAX;
+        while (!step.isEmpty()) {
+            X509Certificate latest = Collections.max(step, Comparator.comparing(X509Certificate::getNotAfter));
+            notBefore = Collections.max(
+                    List.of(notBefore, Collections.min(startTimes(step).toList())));
+            notAfter = Collections.min(List.of(notAfter, latest.getNotAfter().toInstant()));
+            unused.removeAll(step);
+            step = issuers(List.of(latest), unused);
+        }
+        return new CertificateExpiry(setting, file, notBefore, notAfter, false);
+    }
+
+    private static List<X509Certificate> issuers(List<X509Certificate> issued, List<X509Certificate> cas) {
+        return cas.stream()
+                .filter(ca -> issued.stream().anyMatch(each -> isIssuedBy(each, ca)))
+                .toList();
+    }
+
+    private static boolean isIssuedBy(X509Certificate certificate, X509Certificate ca) {
+        if (!certificate.getIssuerX500Principal().equals(ca.getSubjectX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(ca.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException otherKey) {
+            return false;
+        }
     }
 
     private static Stream<Instant> startTimes(List<X509Certificate> certificates) {
@@ -64,13 +101,20 @@ public record CertificateExpiry(String setting, String file, Instant notBefore, 
         return certificates.stream().map(each -> each.getNotAfter().toInstant());
     }
 
+    /** Returns whether the agent's own certificate is in the last third of its lifetime, although it renews at half. */
+    public boolean isRenewalOverdue(Instant now) {
+        return automatic
+                && setting.equals("cert_file")
+                && now.isAfter(
+                        notAfter.minus(Duration.between(notBefore, notAfter).dividedBy(3)));
+    }
+
     boolean isExpired(Instant now) {
         return now.isAfter(notAfter);
     }
 
     /** Returns the level at which to log the {@link #warning}, or {@code null} if expiry is not near. */
-    @Nullable
-    Level level(ExpiryThresholds thresholds, Instant now) {
+    public @Nullable Level level(ExpiryThresholds thresholds, Instant now) {
         return (automatic ? ExpiryThresholds.NONE : thresholds).level(notAfter, now);
     }
 

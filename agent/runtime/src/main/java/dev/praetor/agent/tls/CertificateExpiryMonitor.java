@@ -97,17 +97,17 @@ public final class CertificateExpiryMonitor {
     public SortedMap<String, String> stats() {
         SortedMap<String, String> stats = new TreeMap<>();
         CertificateExpiry earliest = earliestExpiry();
-        if (earliest != null) {
+        if (earliest != null
+                && expiries.get().stream().anyMatch(each -> each.setting().equals("cert_file"))) {
             stats.put("cert_expiry", earliest.notAfter().toString());
             stats.put("cert_state", earliest.isExpired(now()) ? "expired" : "valid");
         }
         return stats;
     }
 
-    /** Returns the agent's own certificate with the earliest expiry. */
+    /** Returns the first file to expire. A certificate is useless without its CA, so both count. */
     private @Nullable CertificateExpiry earliestExpiry() {
         return expiries.get().stream()
-                .filter(each -> each.setting().equals("cert_file"))
                 .min(Comparator.comparing(CertificateExpiry::notAfter))
                 .orElse(null);
     }

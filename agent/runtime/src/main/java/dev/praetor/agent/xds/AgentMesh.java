@@ -17,6 +17,7 @@ import dev.praetor.agent.local.LocalProxies;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.SidecarSettings;
+import dev.praetor.base.Lists;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Time;
@@ -128,7 +129,10 @@ public final class AgentMesh {
                 .filter(service -> !service.kind().isEmpty())
                 .toList();
         return ProxyStatuses.visible(
-                config.node().name(), started == null ? List.of() : started.connected(), proxies, granted);
+                config.node().name(),
+                started == null ? List.of() : Lists.concat(started.connected(), started.denied()),
+                proxies,
+                granted);
     }
 
     /** Records a connection to {@code ports.grpc_tls}, whether or not its handshake succeeds. */

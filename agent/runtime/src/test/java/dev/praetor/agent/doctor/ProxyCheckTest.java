@@ -31,9 +31,10 @@ class ProxyCheckTest {
                 check("stopped", "critical"),
                 check("stopped", "passing"));
 
-        assertThat(ProxyCheck.of(proxies, checks))
+        assertThat(ProxyCheck.of(proxies, checks, true))
                 .extracting(Observation::message)
                 .containsExactly("These proxies run but get no configuration from this agent: stale");
-        assertThat(ProxyCheck.of(proxies, List.of())).isEmpty();
+        assertThat(ProxyCheck.of(proxies, List.of(), true)).isEmpty();
+        assertThat(ProxyCheck.of(proxies, checks, false)).isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package dev.praetor.agent.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.MetricNames;
@@ -9,13 +10,17 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.pki.ExpiryThresholds;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.EphemeralCa;
+import dev.praetor.base.tls.TlsException;
 import java.nio.charset.StandardCharsets;
+import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,8 +71,38 @@ class CertificateExpiryMonitorTest {
         List<X509Certificate> both = List.of(longLived, shortLived);
         assertThat(CertificateExpiry.ofChain("a", both).notAfter())
                 .isEqualTo(shortLived.getNotAfter().toInstant());
-        assertThat(CertificateExpiry.ofCas("ca_file", "a", both).notAfter())
+        assertThat(CertificateExpiry.ofCas("ca_file", "a", both, List.of()).notAfter())
                 .isEqualTo(longLived.getNotAfter().toInstant());
+    }
+
+    @Test
+    void usesTheCasThatTheCertificateDependsOn() throws TlsException {
+        EphemeralCa root = new EphemeralCa("root");
+        KeyPair keys = CertificateAuthority.newKeys();
+        IntFunction<X509Certificate> issuerForHours = hours -> root.sign(
+                EphemeralCa.content("n", Duration.ZERO, Duration.ofHours(hours))
+                        .authority()
+                        .build(),
+                keys.getPublic());
+        X509Certificate issuer = issuerForHours.apply(2);
+        X509Certificate renewed = issuerForHours.apply(5);
+        X509Certificate leaf = CertificateAuthority.of(issuer.getSubjectX500Principal(), keys)
+                .sign(
+                        EphemeralCa.content("leaf").build(),
+                        CertificateAuthority.newSerial(),
+                        CertificateAuthority.newKeys().getPublic());
+
+        assertLimitedBy(issuer, leaf, root.certificate());
+        assertLimitedBy(renewed, leaf, root.certificate(), issuer);
+        assertLimitedBy(root.certificate(), leaf, issuerForHours.apply(100));
+        // These have the issuer's name, but other keys.
+        assertLimitedBy(issuer, leaf, certificate(Duration.ofDays(9)), certificate(Duration.ZERO));
+    }
+
+    private static void assertLimitedBy(X509Certificate expected, X509Certificate leaf, X509Certificate... others) {
+        List<X509Certificate> cas = Lists.concat(List.of(others), List.of(expected));
+        assertThat(CertificateExpiry.ofCas("ca_file", "a", cas, List.of(leaf)).notAfter())
+                .isEqualTo(expected.getNotAfter().toInstant());
     }
 
     private static X509Certificate certificate(Duration lifetime) {
@@ -75,6 +110,20 @@ class CertificateExpiryMonitorTest {
         return ca.sign(
                 EphemeralCa.content("n", Duration.ofHours(-1), lifetime).build(),
                 ca.certificate().getPublicKey());
+    }
+
+    @Test
+    void theMetricCoversTheCa() {
+        ManualClock clock = new ManualClock();
+        ManualTimers timers = new ManualTimers(clock);
+        Instant now = Instant.ofEpochMilli(clock.wallMillis());
+        List<CertificateExpiry> files = List.of(
+                new CertificateExpiry("cert_file", "/own.pem", now.plusSeconds(900)),
+                new CertificateExpiry("ca_file", "/ca.pem", now.plusSeconds(500)));
+        try (Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers)) {
+            new CertificateExpiryMonitor(() -> files, ExpiryThresholds.NONE, clock, timers, metrics).begin();
+            assertThat(new String(metrics.json(), StandardCharsets.UTF_8)).contains("cert.expiry\",\"Value\":500");
+        }
     }
 
     @Test

@@ -31,9 +31,13 @@ public final class CaModule implements ServerModule {
     public void register(ModuleRegistry registry, ServerContext context) {
         MeshCa ca = registry.leaderTask("connect_ca", _ -> context.meshCa());
         if (!context.isPrimaryDatacenter() && context.settings().connect().enabled()) {
-            registry.leaderTask("primary_root_watch", executor -> ca.primaryRootWatch(() -> primaryRunsConsul(context), executor));
+            registry.leaderTask(
+                    "primary_root_watch", executor -> ca.primaryRootWatch(() -> primaryRunsConsul(context), executor));
         }
-        registry.method(ConnectCaMethods.STORED_ROOTS, ca::requireEnabled, (request, _) -> readRoots(context, request.options()));
+        registry.method(
+                ConnectCaMethods.STORED_ROOTS,
+                ca::requireEnabled,
+                (request, _) -> readRoots(context, request.options()));
         registry.method(ConnectCaMethods.ROOTS, ca::requireEnabled, (request, _) -> roots(context, request.options()));
         registry.method(
                 ConnectCaMethods.SIGN,
@@ -57,8 +61,10 @@ public final class CaModule implements ServerModule {
     }
 
     private static boolean primaryRunsConsul(ServerContext context) {
-        return context.pools().members().stream().anyMatch(member -> member.status() == MemberStatus.ALIVE
-            && member.tag("dc").equals(context.settings().primary().name()) && !PraetorTag.isSet(member));
+        return context.pools().members().stream()
+                .anyMatch(member -> member.status() == MemberStatus.ALIVE
+                        && member.tag("dc").equals(context.settings().primary().name())
+                        && !PraetorTag.isSet(member));
     }
 
     private static void requirePrimary(ServerContext context) {
@@ -89,13 +95,13 @@ public final class CaModule implements ServerModule {
 
     private static Reply<RpcResponse<IndexedCARoots>> storedRoots(ServerContext context, QueryOptions options) {
         return readRoots(context, options).map(response -> {
-                    // A snapshot without a CA was restored during the query. The retry creates a new one.
-                    if (response.value().trustDomain().isEmpty()
-                            && !response.value().meta().notModified()) {
-                        throw new TryAgainException(ErrorCode.CA_NOT_INITIALIZED, CaErrors.NOT_INITIALIZED);
-                    }
-                    return response;
-                });
+            // A snapshot without a CA was restored during the query. The retry creates a new one.
+            if (response.value().trustDomain().isEmpty()
+                    && !response.value().meta().notModified()) {
+                throw new TryAgainException(ErrorCode.CA_NOT_INITIALIZED, CaErrors.NOT_INITIALIZED);
+            }
+            return response;
+        });
     }
 
     /** The configuration is readable even if its provider is not working. */

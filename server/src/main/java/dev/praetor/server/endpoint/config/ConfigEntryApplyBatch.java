@@ -40,7 +40,12 @@ import org.jspecify.annotations.Nullable;
  * Writes several config entries atomically, or reports what the write would do. Both need the permissions of the single
  * writes, and both first try the write on a private copy of the state, so an invalid batch does not reach the log.
  */
-record ConfigEntryApplyBatch(Proposals proposals, Executor executor, ProxySettingsValidator validator, @Nullable ImpactAnalyzer analyzer, ImpactAnalyzer.Environment environment)
+record ConfigEntryApplyBatch(
+        Proposals proposals,
+        Executor executor,
+        ProxySettingsValidator validator,
+        @Nullable ImpactAnalyzer analyzer,
+        ImpactAnalyzer.Environment environment)
         implements ServiceMethod<ConfigBatchRequest, ConfigBatchResponse> {
 
     /** A response, and the writes that must be committed before it is sent. */

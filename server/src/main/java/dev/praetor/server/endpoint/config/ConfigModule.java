@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigModule implements ServerModule {
 
     private final StatusBarrier status;
-private final @Nullable ImpactAnalyzer analyzer;
+    private final @Nullable ImpactAnalyzer analyzer;
 
     /** @param statusWritten completes once the status of API gateways and routes reflects all committed writes */
     public ConfigModule(Supplier<Reply<Void>> statusWritten, @Nullable ImpactAnalyzer analyzer) {
-this.analyzer = analyzer;
+        this.analyzer = analyzer;
         this.status = new StatusBarrier(statusWritten);
     }
 
@@ -40,7 +40,9 @@ this.analyzer = analyzer;
                 () -> requirePrimary(context),
                 new ConfigEntryApplyBatch(
                         proposals,
-                        context.tools().readExecutor(), context.proxySettings(), analyzer,
+                        context.tools().readExecutor(),
+                        context.proxySettings(),
+                        analyzer,
                         new ImpactAnalyzer.Environment(
                                 context.datacenter(),
                                 context.settings().connect().domain(),

@@ -1,6 +1,5 @@
 package dev.praetor.agent.http.handler.agent;
 
-import dev.praetor.agent.limit.TimeLimit;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
@@ -24,6 +23,7 @@ import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TimeLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

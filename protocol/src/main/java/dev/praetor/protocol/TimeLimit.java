@@ -1,9 +1,8 @@
-package dev.praetor.agent.limit;
+package dev.praetor.protocol;
 
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
-import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.function.Supplier;
 
