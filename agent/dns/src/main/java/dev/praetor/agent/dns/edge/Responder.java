@@ -32,7 +32,8 @@ final class Responder {
 
     private static final Logger log = LoggerFactory.getLogger("agent.dns");
 
-    private static final long DROP_LOG_INTERVAL_NANOS = 10_000_000_000L;
+    /** An outage fails thousands of queries per second, and logging each would delay the others. */
+    private static final long LOG_INTERVAL_NANOS = 1_000_000_000L;
 
     private final EventLoop loop;
     private final ByteBufAllocator buffers;
@@ -41,7 +42,7 @@ final class Responder {
     private final DnsTelemetry telemetry;
     private final RandomGenerator random;
     private final Assembler assembler;
-    private long nextDropLog;
+    private long nextLog;
 
     Responder(
             EventLoop loop,
@@ -57,7 +58,7 @@ final class Responder {
         this.telemetry = telemetry;
         this.random = random;
         assembler = new Assembler(random);
-        nextDropLog = clock.nanoTime();
+        nextLog = clock.nanoTime();
     }
 
     /**
@@ -158,11 +159,11 @@ final class Responder {
     private void report(Query query, Throwable cause) {
         if (cause instanceof DroppedException) {
             telemetry.dropped();
-            if (clock.nanoTime() - nextDropLog < 0) {
-                return;
-            }
-            nextDropLog = clock.nanoTime() + DROP_LOG_INTERVAL_NANOS;
         }
+        if (clock.nanoTime() - nextLog < 0) {
+            return;
+        }
+        nextLog = clock.nanoTime() + LOG_INTERVAL_NANOS;
         log.atWarn()
                 .addKeyValue("name", query.question().name().toString())
                 .addKeyValue("error", cause.getMessage())
