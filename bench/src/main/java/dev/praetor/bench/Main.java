@@ -15,6 +15,7 @@ import dev.praetor.bench.scenario.DirectorySync;
 import dev.praetor.bench.scenario.EtcdWrites;
 import dev.praetor.bench.scenario.GossipPool;
 import dev.praetor.bench.scenario.HeartbeatFleet;
+import dev.praetor.bench.scenario.LargeService;
 import dev.praetor.bench.scenario.Load;
 import dev.praetor.bench.scenario.MigrationPause;
 import dev.praetor.bench.scenario.Production;
@@ -98,6 +99,7 @@ public final class Main {
             scenarios.put(each.label(), executable -> each.measure(executable, options.multiplier()));
         }
         scenarios.put(HeartbeatFleet.NAME, executable -> HeartbeatFleet.measure(executable, options.fleet()));
+        LargeService.ALL.forEach(each -> scenarios.put(each.name(), each::measure));
         List<String> failed = new ArrayList<>();
         for (Map.Entry<String, ClusterRun> scenario : scenarios.entrySet()) {
             if (options.isSelected(scenario.getKey())) {

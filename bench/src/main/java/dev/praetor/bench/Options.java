@@ -56,6 +56,8 @@ record Options(
                            production-dns, production-clients, production-endurance, production-replicas
                          leaks, only if named, and only for Praetor: churn (a verdict needs -endurance=4200 or more)
                          server failures, only if named: availability/plain, availability/init (only for Praetor)
+                         watchers of a large service, only if named: large-service/local-1000,
+                         large-service/local-10000, large-service/remote-1000, large-service/remote-10000
                          takeover, only if named, with Praetor and then Consul as the subjects: migration for all of
                            migration/1mb, migration/100mb and migration/500mb, or any other migration/Nmb
                          any subject: kv-get, kv-put, kv-list-1000, health-service-10, dns-srv-3, dnsperf-srv-3,
@@ -141,6 +143,7 @@ record Options(
                         && !ONLY_BY_NAME.contains(scenario)
                         && !scenario.startsWith("production")
                         && !scenario.startsWith("availability")
+                        && !scenario.startsWith("large-service")
                         && !scenario.startsWith("migration"))
                 || scenarios.contains(scenario)
                 || scenarios.contains(scenario.replaceFirst("/.*", ""));

@@ -31,12 +31,12 @@ record OtherDatacenter(Scenario scenario) implements Scenario {
     }
 
     /** Waits until writes forwarded to the other datacenter succeed. */
-    private void awaitWritable(Target target) throws IOException {
+    static void awaitWritable(Target target) throws IOException {
         long started = System.nanoTime();
         try (SimpleClient client = new SimpleClient(target.address())) {
             while (client.call(Requests.put("/v1/kv/bench/probe?dc=dc2", "x")).status() != 200) {
                 if (System.nanoTime() - started > TIMEOUT_NANOS) {
-                    throw new IOException(name() + ": the other datacenter did not accept a write within a minute");
+                    throw new IOException("the other datacenter did not accept a write within a minute");
                 }
                 Pause.ofMillis(50);
             }
