@@ -65,7 +65,10 @@ public record LargeService(boolean remote, int instances) {
                     List.of(
                             new Measurement(name() + ": sent by the server per change", "bytes", bytes / CHANGES),
                             new Measurement(name() + ": client agent's CPU per change", "ms", cpuMillis / CHANGES),
-                            new Measurement(name() + ": client agent's memory", "MB", agent.process().residentBytes() / 1e6),
+                            new Measurement(
+                                    name() + ": client agent's memory",
+                                    "MB",
+                                    agent.process().residentBytes() / 1e6),
                             new Measurement(name() + ": failed requests", "", failures)),
                     failures == 0);
         }
@@ -76,7 +79,8 @@ public record LargeService(boolean remote, int instances) {
         AtomicInteger failures = new AtomicInteger();
         try (SimpleClient writer = SimpleClient.discarding(owner.address(), TIMEOUT);
                 ExecutorService watchers = Executors.newVirtualThreadPerTaskExecutor()) {
-            long index = writer.mustCall(Requests.get("/v1/health/service/" + SERVICE)).index();
+            long index = writer.mustCall(Requests.get("/v1/health/service/" + SERVICE))
+                    .index();
             for (int watcher = 0; watcher < WATCHERS; watcher++) {
                 watchers.execute(() -> {
                     try {
