@@ -254,6 +254,7 @@
     <dnsjava.version>3.7.1</dnsjava.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <aws.version>2.59.7</aws.version>
+    <jackson-toml.version>3.3.0</jackson-toml.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <msgpack.version>0.9.12</msgpack.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -521,6 +522,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-toml</artifactId>
+        <version>${jackson-toml.version}</version>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class HclSyntax {
 
     private static final String NO_VALUE = "expected a value; strings need double quotes";
+    private static final String HCL_2 = " in HCL 1. HCL 2 cannot be checked; select the format text for it";
     private static final String NO_BRACE = "expected '}'";
     private static final Reasons REASONS = new Reasons(Map.ofEntries(
             entry("illegal char", "invalid character or escape sequence"),
@@ -38,6 +39,12 @@ final class HclSyntax {
 
     static @Nullable SyntaxError check(byte[] text) {
         TextProblem problem = Hcl.check(text);
-        return problem == null ? null : new SyntaxError(Syntax.HCL, problem.position(), REASONS.of(problem.detail()));
+        if (problem == null) {
+            return null;
+        }
+        String reason = REASONS.of(problem.detail());
+        // An HCL 2 expression looks like any of these mistakes to the parser.
+        boolean mayBeHcl2 = !reason.startsWith("nested more") && !reason.startsWith("longer than");
+        return new SyntaxError(Syntax.HCL, problem.position(), mayBeHcl2 ? reason + HCL_2 : reason);
     }
 }

@@ -1,17 +1,38 @@
 package dev.praetor.base.syntax;
 
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.base.text.TextPosition;
 import dev.praetor.base.text.TextProblem;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Checks strict JSON, without comments or trailing commas, because not every reader accepts those. Pure. */
+/** Checks JSON. Only JSONC may have comments and trailing commas, because not every reader accepts those. Pure. */
 final class JsonSyntax {
 
     private JsonSyntax() {}
 
-    static @Nullable SyntaxError check(byte[] text) {
-        TextProblem problem = JsonTree.check(text);
-        return problem == null ? null : new SyntaxError(Syntax.JSON, problem.position(), reason(problem.detail()));
+    static @Nullable SyntaxError check(Syntax syntax, String text) {
+        String strict = syntax == Syntax.JSONC ? JsonComments.blank(text) : text;
+        TextProblem problem = JsonTree.check(strict.getBytes(StandardCharsets.UTF_8));
+        if (problem == null) {
+            return null;
+        }
+        String ofComment = syntax == Syntax.JSONC
+                ? "a comment is not closed"
+                : "JSON has no comments; remove them, or select the format jsonc";
+        return new SyntaxError(
+                syntax,
+                problem.position(),
+                isComment(strict, problem.position()) ? ofComment : reason(problem.detail()));
+    }
+
+    private static boolean isComment(String text, TextPosition position) {
+        int lineStart = 0;
+        for (int line = 1; line < position.line(); line++) {
+            lineStart = text.indexOf('\n', lineStart) + 1;
+        }
+        int at = text.offsetByCodePoints(lineStart, position.column() - 1);
+        return text.startsWith("//", at) || text.startsWith("/*", at);
     }
 
     private static String reason(String detail) {

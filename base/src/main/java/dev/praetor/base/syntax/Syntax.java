@@ -1,22 +1,29 @@
 package dev.praetor.base.syntax;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.go.GoUtf8;
 import dev.praetor.base.text.TextDecoder;
 import dev.praetor.base.text.TextPosition;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The formats that are checked, chosen by a key's extension. Pure and thread-safe. */
+/** The formats that are checked. {@link Formats} selects one for a name. Pure and thread-safe. */
 public enum Syntax {
     JSON("JSON"),
+    /** JSON with comments and trailing commas. */
+    JSONC("JSONC"),
     YAML("YAML"),
     PROPERTIES("properties"),
-    HCL("HCL");
-
-    /** Such as {@code DEBUG} or {@code application/json}. */
-    private static final Pattern WORD = Pattern.compile("[\\w./+-]++\\s*+");
+    HCL("HCL"),
+    TOML("TOML"),
+    XML("XML"),
+    /** Anything without a merge conflict. */
+    TEXT("text"),
+    /** Anything. */
+    NONE("value");
 
     private final String label;
 
@@ -37,42 +44,88 @@ public enum Syntax {
         }
         return switch (key.substring(dot + 1).toLowerCase(Locale.ROOT)) {
             case "json" -> JSON;
+            case "jsonc" -> JSONC;
             case "yml", "yaml" -> YAML;
             case "properties" -> PROPERTIES;
             case "hcl" -> HCL;
+            case "toml" -> TOML;
+            case "xml" -> XML;
             default -> null;
         };
     }
 
+    /** The format's name in patterns and in the HTTP API. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Lists the {@linkplain #id names} of all formats, for a message. */
+    public static String names() {
+        return Arrays.stream(values()).map(Syntax::id).collect(Collectors.joining(", "));
+    }
+
     /**
-     * Checks a key's value. Time and memory are linear in its size, which is still too much for an event loop.
+     * Returns the format with this {@linkplain #id name}.
      *
-     * @return {@code null} if the value is valid or empty, or the key has no known extension
+     * @throws IllegalArgumentException if there is none
      */
+    public static Syntax named(String id) {
+        for (Syntax syntax : values()) {
+            if (syntax.id().equalsIgnoreCase(id)) {
+                return syntax;
+            }
+        }
+        throw new IllegalArgumentException("unknown format " + GoQuote.quote(id) + "; use one of " + names());
+    }
+
     public static @Nullable SyntaxError check(String key, byte[] value) {
-        Syntax syntax = of(key);
-        if (syntax == null) {
-            return null;
-        }
-        if (isUtf16(value)) {
-            // Spring reads such a file from disk, but its KV clients decode every value as UTF-8.
-            return new SyntaxError(syntax, 1, 1, "the text is UTF-16; save it as UTF-8");
-        }
+        return Formats.BY_EXTENSION.check(key, value);
+    }
+
+    /**
+     * Returns a value's first error, or {@code null}. Time and memory are linear in its size, which is still too much
+     * for an event loop.
+     */
+    public @Nullable SyntaxError check(byte[] value) {
         byte[] bytes = TextDecoder.withoutMark(value);
-        int invalid = GoUtf8.firstInvalid(bytes, 0, bytes.length);
-        if (invalid < bytes.length) {
-            return new SyntaxError(syntax, TextPosition.of(bytes, invalid), "the text is not UTF-8; save it as UTF-8");
+        SyntaxError error = this == TEXT || this == NONE ? null : parse(bytes);
+        // These three can take conflict markers for content. In the others, markers that parse are quoted text.
+        boolean mayConflict = error != null || this == TEXT || this == PROPERTIES || this == YAML;
+        SyntaxError conflict = mayConflict ? ConflictMarkers.check(this, bytes) : null;
+        return conflict == null ? error : conflict;
+    }
+
+    private @Nullable SyntaxError parse(byte[] bytes) {
+        SyntaxError encoding = checkEncoding(bytes);
+        if (encoding != null) {
+            return this == XML ? XmlSyntax.check(bytes) : encoding;
         }
         String text = new String(bytes, StandardCharsets.UTF_8);
-        if (text.isBlank() || isSingleProperty(key, text)) {
-            return null;
+        if (text.isBlank()) {
+            return this == JSON || this == JSONC || this == XML
+                    ? new SyntaxError(this, 1, 1, "the text is empty")
+                    : null;
         }
-        return switch (syntax) {
-            case JSON -> JsonSyntax.check(bytes);
+        return switch (this) {
+            case JSON, JSONC -> JsonSyntax.check(this, text);
             case YAML -> YamlSyntax.check(text);
             case PROPERTIES -> PropertiesSyntax.check(bytes);
             case HCL -> HclSyntax.check(bytes);
+            case TOML -> TomlSyntax.check(text);
+            case XML -> XmlSyntax.check(text);
+            case TEXT, NONE -> null;
         };
+    }
+
+    private @Nullable SyntaxError checkEncoding(byte[] bytes) {
+        if (isUtf16(bytes)) {
+            // Spring reads such a file from disk, but its KV clients decode every value as UTF-8.
+            return new SyntaxError(this, 1, 1, "the text is UTF-16; save it as UTF-8");
+        }
+        int invalid = GoUtf8.firstInvalid(bytes, 0, bytes.length);
+        return invalid < bytes.length
+                ? new SyntaxError(this, TextPosition.of(bytes, invalid), "the text is not UTF-8; save it as UTF-8")
+                : null;
     }
 
     /** Recognizes a byte order mark, or else two ASCII characters. */
@@ -87,14 +140,5 @@ public enum Syntax {
         return value.length >= 4
                 && ((value[0] > 0 && value[1] == 0 && value[2] > 0 && value[3] == 0)
                         || (value[0] == 0 && value[1] > 0 && value[2] == 0 && value[3] > 0));
-    }
-
-    /**
-     * Returns whether the key is a dotted property name that only happens to end like a file, as {@code
-     * logging.level.org.json} does. Accepting a word under any name would let {@code undefined} into {@code flags.json}.
-     */
-    private static boolean isSingleProperty(String key, String text) {
-        int firstDot = key.indexOf('.', key.lastIndexOf('/') + 1);
-        return firstDot < key.lastIndexOf('.') && WORD.matcher(text).matches();
     }
 }

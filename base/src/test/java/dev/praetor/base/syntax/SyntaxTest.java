@@ -9,19 +9,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SyntaxTest {
 
     private static final String SECRET = "hunter2";
 
     private static String check(String key, byte[] value) {
-        SyntaxError error = Syntax.check(key, value);
+        SyntaxError error = Formats.BY_EXTENSION.check(key, value);
         return error == null ? "valid" : error.line() + ":" + error.column() + " " + error.reason();
     }
 
@@ -35,7 +39,7 @@ final class SyntaxTest {
         assertThat(Syntax.of("a.json/b")).isNull();
         assertThat(Syntax.of("json")).isNull();
         assertThat(check("shop/notes.txt", "{")).isEqualTo("valid");
-        assertThat(Syntax.check("a.json", "{]".getBytes(UTF_8)))
+        assertThat(Formats.BY_EXTENSION.check("a.json", "{]".getBytes(UTF_8)))
                 .extracting(SyntaxError::message)
                 .isEqualTo("invalid JSON at line 1, column 2: expected a key in double quotes");
     }
@@ -43,7 +47,7 @@ final class SyntaxTest {
     @Test
     void acceptsFilesAsPeopleSaveThem() {
         for (String key : List.of("a.yml", "a.json", "a.properties", "a.hcl")) {
-            assertThat(check(key, "")).isEqualTo("valid");
+            assertThat(check(key, "")).isEqualTo(key.equals("a.json") ? "1:1 the text is empty" : "valid");
             assertThat(check(key, "\ufeff{\r\n  \"caf\u00e9\": \"\ud83d\ude00\"\r\n}\r\n"))
                     .isEqualTo("valid");
             assertThat(check(key, "{}".getBytes(UTF_16))).isEqualTo("1:1 the text is UTF-16; save it as UTF-8");
@@ -102,6 +106,100 @@ final class SyntaxTest {
     }
 
     @Test
+    void namesTheDialectsThatNeedAnotherFormat() {
+        assertThat(check("a.json", "{\n  // a\n}"))
+                .isEqualTo("2:3 JSON has no comments; remove them, or select the format jsonc");
+        for (String expression : List.of("var.b", "[for c in d : c]", "1 + 2", "file(\"b\")", "true ? 1 : 2")) {
+            assertThat(check("a.hcl", "a = " + expression)).contains("HCL 2 cannot be checked");
+        }
+    }
+
+    @Test
+    void jsoncAddsOnlyCommentsAndTrailingCommas() {
+        assertThat(check("a.jsonc", "{\"a\\\"/*\": [\"//\", /* \" */ ], // b\r\n} // c"))
+                .isEqualTo("valid");
+        assertThat(check("a.jsonc", "/*\n\ud83d\ude00*/ [1 2]")).isEqualTo("2:8 expected ',' or ']'");
+        assertThat(check("a.jsonc", "{} /*/")).isEqualTo("1:4 a comment is not closed");
+        for (String invalid : List.of(" \n", "// a", "[,]", "{,}", "[1,,]", "{\"a\":,}", "1/**/2", "\"\\")) {
+            assertThat(check("a.jsonc", invalid)).as(invalid).isNotEqualTo("valid");
+        }
+    }
+
+    @Test
+    void findsMergeConflicts() {
+        String conflict = "\n<<<<<<< HEAD\r\na=1\r\n=======\r\na=2\r\n>>>>>>> main\r\n";
+        for (Syntax syntax : EnumSet.complementOf(EnumSet.of(Syntax.NONE))) {
+            assertThat(syntax.check(conflict.getBytes(UTF_8)))
+                    .isEqualTo(new SyntaxError(syntax, 2, 1, "this is a merge conflict marker; resolve the conflict"));
+        }
+        assertThat(Syntax.NONE.check(conflict.getBytes(UTF_8))).isNull();
+        assertThat(Syntax.TEXT.check("{".getBytes(UTF_16))).isNull();
+        assertThat(check("a.properties", "<<<<<<<<<\n=======\n>>>>>>>")).isEqualTo("valid");
+        assertThat(check("a.yml", "help: |" + conflict.replace("\n", "\n  "))).isEqualTo("valid");
+        assertThat(check("a.hcl", "help = <<E" + conflict + "E\n")).isEqualTo("valid");
+    }
+
+    @Test
+    void checksToml() {
+        assertThat(check("a.toml", "a = {b = inf,\n}\nt = 07:32\n[[c]]\nd = 1979-05-27 07:32:00Z\n[[c]]\n[x.y]\n[x]"))
+                .isEqualTo("valid");
+        assertThat(check("a.toml", "a = 1\nb = x")).startsWith("2:5 expected a key, '=' or a value");
+        assertThat(check("a.toml", "a = 1\na = 2\n\n# b\n  b = 3")).isEqualTo("2:1 this key is already set");
+        assertThat(check("a.toml", "=\n".repeat(250_000))).isEqualTo("1:1 unexpected text");
+        for (String deep : List.of("a=" + "[".repeat(500_000), "a={".repeat(100_000), "a.".repeat(250_000))) {
+            assertThat(check("a.toml", deep)).endsWith("nested more than 200 levels deep");
+        }
+    }
+
+    @Test
+    void checksXmlInTheEncodingThatItDeclares() {
+        assertThat(check("a.xml", "<a/>".getBytes(UTF_16))).isEqualTo("valid");
+        assertThat(check("a.xml", "<?xml version='1.0' encoding='ISO-8859-1'?><l:a>\u00e9</l:a>".getBytes(ISO_8859_1)))
+                .isEqualTo("valid");
+        assertThat(check("a.xml", "<a>" + "&lt;".repeat(120_000) + "</a>")).isEqualTo("valid");
+        assertThat(check("level/javax.xml", "DEBUG")).isEqualTo("valid");
+        assertThat(check("a.xml", "<a>\u00e9</a>".getBytes(ISO_8859_1))).contains("not UTF-8");
+        assertThat(check("a.xml", "<a>\n<b></a>")).isEqualTo("2:6 this end tag does not match the open element");
+        assertThat(check("a.xml", "<a b='c&d=e'/>")).endsWith("write '&' as &amp;");
+        assertThat(check("a.xml", "<a>&b;</a>")).endsWith("this entity is not declared");
+        assertThat(check("a.xml", "")).isEqualTo("1:1 the text is empty");
+    }
+
+    @Test
+    void xmlReadsNothingOutsideTheValue(@TempDir Path directory) throws IOException {
+        String malformed =
+                Files.writeString(directory.resolve("malformed"), "<<").toUri().toString();
+        for (String type :
+                List.of("SYSTEM 'FILE'", "[<!ENTITY b SYSTEM 'FILE'>]", "[<!ENTITY % c SYSTEM 'FILE'> %c;]")) {
+            assertThat(check("a.xml", "<!DOCTYPE a " + type.replace("FILE", malformed) + "><a>&b;</a>"))
+                    .as(type)
+                    .isEqualTo("valid");
+        }
+    }
+
+    @Test
+    void limitsXmlDepthAndExpansion() {
+        assertThat(check("a.xml", "<a>".repeat(1_000) + "</a>".repeat(1_000))).isEqualTo("valid");
+        assertThat(check("a.xml", "<a>".repeat(1_001))).endsWith("exceed a limit");
+        assertThat(checkDeclared(499, "<!ENTITY e# '&e@;'>", "&e499;")).isEqualTo("valid");
+        assertThat(checkDeclared(500, "<!ENTITY e# '&e@;'>", "&e500;")).endsWith("exceed a limit");
+        assertThat(checkDeclared(40, "<!ENTITY e# '&e@;&e@;'>", "&e40;")).endsWith("exceed a limit");
+        assertThat(checkDeclared(1, "<!ENTITY e# '" + "x".repeat(100_000) + "'>", "&e1;".repeat(11)))
+                .endsWith("exceed a limit");
+        assertThat(checkDeclared(100, "<!ATTLIST b c# CDATA 'x'>", "<b/>".repeat(1_001)))
+                .endsWith("exceed a limit");
+    }
+
+    /** In a declaration, {@code #} is its number and {@code @} the previous number. */
+    private static String checkDeclared(int count, String declaration, String content) {
+        StringBuilder type = new StringBuilder("<!ENTITY e0 'x'>");
+        for (int i = 1; i <= count; i++) {
+            type.append(declaration.replace("#", "" + i).replace("@", "" + (i - 1)));
+        }
+        return check("a.xml", "<!DOCTYPE a [" + type + "]><a>" + content + "</a>");
+    }
+
+    @Test
     void limitsDepthAndAliases() {
         assertThat(check("a.yml", "[".repeat(200) + "]".repeat(200))).isEqualTo("valid");
         assertThat(check("a.yml", "[".repeat(500_000))).isEqualTo("1:201 nested more than 200 levels deep");
@@ -131,6 +229,9 @@ final class SyntaxTest {
                 "a.yml", "%YAML 1.1\n---\nS: &S\n  - \"S\\n\"\n  - {S: !!str S, b: 'S'}\nb: *S\nc: |\n  S\n",
                 "a.json", "{\"S\": [\"S\\u00e9\", -1.5e3, true, null, {\"S\": {}}]}",
                 "a.hcl", "S \"S\" {\n  S = [\"${S}\", 0x1f, {S = true}] /* S */\n  b = <<S\nS x\nS\n}\n",
+                "a.jsonc", "// S\n{\"S\": [\"S//\", /* S */ 1,],}",
+                "a.toml", "# S\n[S]\nS = [\"S\\u00e9\", 0x1f, {S = 1.5}]\n[[b.S]]\nc = 2020-01-01\n",
+                "a.xml", "<?xml version='1.0'?>\n<!DOCTYPE S [<!ENTITY S 'S'>]>\n<S S='S'><!-- S -->&S;<S/></S>",
                 "a.properties", "S=S\\\n  S\\u00e9\n# S\n"));
         String alphabet = "{}[]:,-?&*!|>'\"%@`#\\=<\n\r\t uUx09\u00e9\u0085";
         Random random = new Random(Seed.VALUE);
@@ -144,7 +245,7 @@ final class SyntaxTest {
                     text.replace(at, at + random.nextInt(3), "" + alphabet.charAt(random.nextInt(alphabet.length())));
                 }
                 String value = text.toString().replace("S", SECRET);
-                SyntaxError error = Syntax.check(key, value.getBytes(UTF_8));
+                SyntaxError error = Formats.BY_EXTENSION.check(key, value.getBytes(UTF_8));
                 if (error != null) {
                     errors++;
                     assertThat(error.message()).as(value).doesNotContain(SECRET.substring(0, 3), "\u00e9", "@");

@@ -5,7 +5,6 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.syntax.Syntax;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
@@ -58,7 +57,7 @@ public final class KeyRuleGate {
             if (KeyWrites.stores(operation)) {
                 DirEntry entry = operation.dirEnt();
                 limited |= !rules.limiting(entry.key()).isEmpty();
-                if (rules.validates(entry.key()) && needsCheck(entry)) {
+                if (rules.validates(entry.key()) && needsCheck(operation)) {
                     unchecked.add(entry);
                 }
             }
@@ -70,7 +69,7 @@ public final class KeyRuleGate {
             return next.get();
         }
         Bytes prefix = rules.covering(unchecked.getFirst().key()).getLast().prefix();
-        return syntax.check(prefix, unchecked, WRITE_BYTES + HeapSize.of(command.request()))
+        return syntax.check(rules, prefix, unchecked, WRITE_BYTES + HeapSize.of(command.request()))
                 .then(result -> switch (result) {
                     case SyntaxQueue.Valid valid -> next.get();
                     case SyntaxQueue.Invalid invalid -> reject(invalid);
@@ -92,9 +91,14 @@ public final class KeyRuleGate {
         };
     }
 
-    /** An unchanged value passes, so that a key that predates its rule can still be locked and released. */
-    private boolean needsCheck(DirEntry entry) {
-        if (Syntax.of(entry.key().utf8()) == null) {
+    /**
+     * An unchanged value passes, so that a key that predates its rule can still be locked and released. So does a lock
+     * operation without a value, which is how many clients send it.
+     */
+    private boolean needsCheck(TxnKVOp operation) {
+        DirEntry entry = operation.dirEnt();
+        boolean isOfLock = operation.verb().equals("lock") || operation.verb().equals("unlock");
+        if (isOfLock && KeyWrites.value(entry).isEmpty()) {
             return false;
         }
         DirEntry stored = KeyReads.get(raft.snapshot(), entry.key());

@@ -3,7 +3,6 @@ package dev.praetor.server.admission;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.syntax.Syntax;
 import dev.praetor.base.syntax.SyntaxError;
 import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.model.kv.DirEntry;
@@ -58,7 +57,7 @@ final class SyntaxQueue {
      *
      * @param bytes the memory of the write while it waits; positive
      */
-    Reply<Result> check(Bytes prefix, List<DirEntry> entries, long bytes) {
+    Reply<Result> check(KeyRules rules, Bytes prefix, List<DirEntry> entries, long bytes) {
         Executor turns;
         synchronized (this) {
             Lane lane = lanes.computeIfAbsent(prefix, _ -> new Lane(SerialExecutor.fair("syntax", parser), 0));
@@ -69,7 +68,7 @@ final class SyntaxQueue {
             turns = lane.turns();
             lanes.put(prefix, new Lane(turns, lane.bytes() + bytes));
         }
-        return parse(turns, entries.iterator()).peek(_ -> release(prefix, bytes));
+        return parse(rules, turns, entries.iterator()).peek(_ -> release(prefix, bytes));
     }
 
     private synchronized void release(Bytes prefix, long bytes) {
@@ -80,21 +79,20 @@ final class SyntaxQueue {
         return lane.bytes() == bytes ? null : new Lane(lane.turns(), lane.bytes() - bytes);
     }
 
-    private static Reply<Result> parse(Executor turns, Iterator<DirEntry> entries) {
-        return Reply.by(turns, () -> takeTurn(entries))
+    private static Reply<Result> parse(KeyRules rules, Executor turns, Iterator<DirEntry> entries) {
+        return Reply.by(turns, () -> takeTurn(rules, entries))
                 .then(result ->
-                        result instanceof Valid && entries.hasNext() ? parse(turns, entries) : Reply.of(result));
+                        result instanceof Valid && entries.hasNext() ? parse(rules, turns, entries) : Reply.of(result));
     }
 
-    private static Result takeTurn(Iterator<DirEntry> entries) {
+    private static Result takeTurn(KeyRules rules, Iterator<DirEntry> entries) {
         for (long parsed = 0; parsed < TURN_BYTES && entries.hasNext(); ) {
             DirEntry entry = entries.next();
-            byte[] value = KeyWrites.value(entry).array();
-            SyntaxError error = Syntax.check(entry.key().utf8(), value);
+            SyntaxError error = rules.check(entry);
             if (error != null) {
                 return new Invalid(entry.key(), error);
             }
-            parsed += value.length;
+            parsed += KeyWrites.value(entry).length();
         }
         return new Valid();
     }

@@ -2,7 +2,6 @@ package dev.praetor.server.recovery;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.Bytes;
-import dev.praetor.base.syntax.Syntax;
 import dev.praetor.base.syntax.SyntaxError;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.KeyRule;
@@ -48,8 +47,9 @@ final class InvalidValues {
             DirEntry entry = KeyReads.get(state, known.key());
             if (entry == null || !rules.validates(known.key())) {
                 found.remove(known.key());
-            } else if (entry.raftIndex().modifyIndex() != known.modifyIndex()) {
-                check(entry);
+            } else if (entry.raftIndex().modifyIndex() != known.modifyIndex()
+                    || rules.formatOf(known.key()) != known.error().syntax()) {
+                check(rules, entry);
             }
         }
         boolean finished = advance(rules, state);
@@ -73,7 +73,7 @@ final class InvalidValues {
                     next = entry.key();
                     return false;
                 }
-                work += KEY_COST + (rules.validates(entry.key()) ? check(entry) : 0);
+                work += KEY_COST + (rules.validates(entry.key()) ? check(rules, entry) : 0);
             }
         }
         next = Bytes.EMPTY;
@@ -82,16 +82,17 @@ final class InvalidValues {
 
     /** Returns the number of bytes parsed. */
     @GuardedBy("this")
-    private int check(DirEntry entry) {
+    private int check(KeyRules rules, DirEntry entry) {
         found.remove(entry.key());
-        String key = entry.key().utf8();
-        if (entry.value() == null || Syntax.of(key) == null) {
+        int length = entry.value() == null ? 0 : entry.value().length();
+        if (length == 0 && entry.lockIndex() != 0) {
+            // The rules let a lock be empty.
             return 0;
         }
-        SyntaxError error = Syntax.check(key, entry.value().array());
+        SyntaxError error = rules.check(entry);
         if (error != null && found.size() < MAX_FOUND) {
             found.put(entry.key(), new Invalid(entry.key(), entry.raftIndex().modifyIndex(), error));
         }
-        return entry.value().length();
+        return length;
     }
 }

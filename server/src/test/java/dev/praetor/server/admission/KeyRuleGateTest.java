@@ -45,8 +45,8 @@ class KeyRuleGateTest {
         cluster.close();
     }
 
-    private static KeyRule rule(String prefix, @Nullable Boolean validate, long maxBytes) {
-        return new KeyRule(Bytes.of(prefix), validate, maxBytes);
+    private static KeyRule rule(String prefix, @Nullable Boolean validate, long maxBytes, String... formats) {
+        return new KeyRule(Bytes.of(prefix), validate, maxBytes, List.of(formats));
     }
 
     private void configure(KeyRule... rules) {
@@ -128,6 +128,37 @@ class KeyRuleGateTest {
         cluster.servers.pauseSyntaxChecks(false);
         valid.value();
         assertThat(invalid.error()).startsWith(INVALID);
+    }
+
+    @Test
+    void patternsSelectFormatsAndInnerRulesTakePrecedence() {
+        configure(
+                rule("config/", true, 0, "data=yaml", "/jobs/*.hcl=none"),
+                rule("config/big/", null, LIMIT),
+                rule("config/old/", true, 0, "/data=properties"),
+                rule("shop/", true, 0));
+
+        for (String key : List.of("config/shop/data", "config/big/data", "config/old/eu/data")) {
+            assertThat(set(key, "a: [").error()).contains("invalid YAML");
+        }
+        assertThat(set("config/a.hcl", "a = var.b").error()).contains("HCL 2");
+        commit(
+                op("set", "config/old/data", "a: ["),
+                op("set", "shop/data", "a: ["),
+                op("set", "config/jobs/a.hcl", "a = var.b"));
+    }
+
+    @Test
+    void onlyALockMayLeaveJsonEmpty() {
+        configure(rule("shop/", true, 0));
+        cluster.register(ROOT, "'Check': {'CheckID': 'c'}").value();
+        String session = cluster.start(SessionMethods.APPLY, ROOT, "'Op': 'create', 'Session': {'Node': 'n'}")
+                .value();
+
+        commit(op("lock", "shop/a.json", "", session));
+        commit(op("lock", "shop/a.json", "{}", session));
+        assertThat(set("shop/a.json", "").error()).endsWith("the text is empty");
+        commit(op("unlock", "shop/a.json", "", session));
     }
 
     @Test

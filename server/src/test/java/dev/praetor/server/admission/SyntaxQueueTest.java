@@ -28,7 +28,7 @@ class SyntaxQueueTest {
                         .value(Bytes.of(value))
                         .build())
                 .toList();
-        queue.check(Bytes.of(prefix), entries, 1).whenDone(outcome -> {
+        queue.check(KeyRules.NONE, Bytes.of(prefix), entries, 1).whenDone(outcome -> {
             Object result = ((Outcome.Success<?>) outcome).value();
             results.add(prefix + result.getClass().getSimpleName());
         });

@@ -56,7 +56,9 @@ class KeyChecksTest {
         assertThat(report()).isEmpty();
 
         ledger.configure(
-                List.of(new KeyRule(Bytes.EMPTY, true, 0), new KeyRule(Bytes.of("shop/raw/"), false, 100)),
+                List.of(
+                        new KeyRule(Bytes.EMPTY, true, 0, List.of()),
+                        new KeyRule(Bytes.of("shop/raw/"), false, 100, List.of())),
                 machine::snapshot);
 
         assertThat(report())
@@ -70,7 +72,7 @@ class KeyChecksTest {
         set("shop/a.json", "{");
         set("shop/b.properties", "x".repeat(InvalidValues.MAX_BYTES));
         set("shop/c.json", "{");
-        ledger.configure(List.of(new KeyRule(Bytes.of("shop/"), true, 0)), machine::snapshot);
+        ledger.configure(List.of(new KeyRule(Bytes.of("shop/"), true, 0, List.of())), machine::snapshot);
 
         assertThat(report()).contains("a.json", "run doctor again").doesNotContain("c.json");
         assertThat(report()).contains("a.json", "c.json").doesNotContain("run doctor again");

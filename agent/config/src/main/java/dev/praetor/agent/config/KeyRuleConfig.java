@@ -3,6 +3,7 @@ package dev.praetor.agent.config;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.syntax.Formats;
 import dev.praetor.model.kv.KeyRule;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +21,8 @@ public final class KeyRuleConfig {
                 .map(rule -> new KeyRule(
                         Bytes.of(rule.get(ServerKeys.RULE_PREFIX)),
                         rule.has(ServerKeys.RULE_VALIDATE) ? rule.get(ServerKeys.RULE_VALIDATE) : null,
-                        rule.get(ServerKeys.RULE_MAX_BYTES)))
+                        rule.get(ServerKeys.RULE_MAX_BYTES),
+                        rule.get(ServerKeys.RULE_FORMATS)))
                 .toList();
     }
 
@@ -43,7 +45,27 @@ public final class KeyRuleConfig {
             if (other != null) {
                 throw new ConfigException(described + " has the same prefix as " + other + "; merge the two rules");
             }
+            checkFormats(described, rule);
             checkFields(described, rule);
+        }
+    }
+
+    /** A 0.6 server ignores {@code formats}, and would drop all rules if that left one of them without an effect. */
+    private static void checkFormats(String described, Settings rule) throws ConfigException {
+        Object formats = rule.find(ServerKeys.RULE_FORMATS);
+        if (formats == null) {
+            return;
+        }
+        if (!(formats instanceof List<?> list && list.stream().allMatch(String.class::isInstance))) {
+            throw new ConfigException(described + ": formats must be a list of strings, such as [\"data=yaml\"]");
+        }
+        if (!Boolean.TRUE.equals(rule.find(ServerKeys.RULE_VALIDATE))) {
+            throw new ConfigException(described + ": formats needs validate = true in the same rule");
+        }
+        try {
+            Formats.parse(rule.get(ServerKeys.RULE_FORMATS));
+        } catch (IllegalArgumentException invalid) {
+            throw new ConfigException(described + ": formats: " + invalid.getMessage());
         }
     }
 

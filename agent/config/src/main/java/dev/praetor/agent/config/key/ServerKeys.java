@@ -129,6 +129,10 @@ public final class ServerKeys {
             .flag("key_rules[].validate", false)
             .scope(Scope.CLUSTER)
             .doc("Rejects values with invalid syntax. If it is not set, an enclosing prefix decides.");
+    public static final Key<List<String>> RULE_FORMATS = RELOADABLE
+            .strings("key_rules[].formats", List.of())
+            .scope(Scope.CLUSTER)
+            .doc("[Patterns that select a format](syntax-checks.md#select-a-format), such as `data=yaml`.");
     public static final Key<Long> RULE_MAX_BYTES = RELOADABLE
             .number("key_rules[].max_bytes", 0)
             .scope(Scope.CLUSTER)

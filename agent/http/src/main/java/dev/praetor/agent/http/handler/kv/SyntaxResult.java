@@ -6,7 +6,7 @@ import dev.praetor.model.wire.OmitEmpty;
 /**
  * The response of {@link KvCheck}. Only an invalid value has a position and a reason.
  *
- * @param format empty if the key has no known extension
+ * @param format empty if the request names none and the key has no known extension
  */
 @GoStruct("SyntaxResult")
 public record SyntaxResult(
