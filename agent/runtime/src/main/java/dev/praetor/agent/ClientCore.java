@@ -141,8 +141,8 @@ record ClientCore(
         ClientReads reads = new ClientReads(
                 config,
                 new ClientReads.Context(datacenter, agent.permissions, agent.metrics, time.clock(), timers, random),
-                new ClientReads.Servers(
-                        new CountedRouter(gate.observing(router), agent.metrics), dialer, health, probe),
+                new ClientReads.Servers(new CountedRouter(router, agent.metrics), dialer, health, probe),
+                gate,
                 GrpcTelemetry.ofClient(agent.metrics));
         return new ClientCore(
                 loops,

@@ -3,12 +3,10 @@ package dev.praetor.agent;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
-import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
+import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Routing;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.route.LeaderHold;
@@ -24,7 +22,7 @@ import java.util.function.BooleanSupplier;
  * a lookup that ends in the down policy is repeated, and fails with a retryable error once the wait has ended.
  * Thread-safe.
  */
-final class FirstServerGate implements LocalPermissions {
+final class FirstServerGate implements LocalPermissions, ObservedRouter.Observer {
 
     private final LocalPermissions resolver;
     private final LeaderHold hold;
@@ -47,20 +45,12 @@ final class FirstServerGate implements LocalPermissions {
         waiting = false;
     }
 
-    /** Returns a router that opens the gate. A server without a leader still responds to the other kinds of RPC. */
-    Router observing(Router router) {
-        return new Router() {
-            @Override
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-                return open || method.routing().kind() != Routing.Kind.LEADER
-                        ? reply
-                        : reply.map(response -> {
-                            open();
-                            return response;
-                        });
-            }
-        };
+    /** Opens the gate. A server without a leader still responds to the other kinds of RPC. */
+    @Override
+    public <Q> void responded(Method<Q, ?> method, Q request, Object response) {
+        if (!open && method.routing().kind() == Routing.Kind.LEADER) {
+            open();
+        }
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.protocol.auth.Permissions;
@@ -128,7 +129,7 @@ class AgentReadinessTest {
     }
 
     private <Q> void respondTo(Method<Q, ?> method) {
-        gate.observing(AgentReadinessTest::respond)
+        new ObservedRouter(AgentReadinessTest::respond, List.of(gate))
                 .call(method, method.requestCodec().zero(), Caller.SELF)
                 .whenDone(_ -> {});
     }

@@ -168,7 +168,7 @@ final class ClientStreamsTest {
                     .untilAsserted(() -> assertThat(instances(client.get(WEB + "?cached")))
                             .isEqualTo(instances(server.get(WEB)))
                             .isEqualTo(instances(client.get(WEB))));
-            // Enough reads to open a view for local reads.
+            // Frequent stale reads must not differ from the others.
             for (int read = 0; read < 5; read++) {
                 await().pollDelay(Duration.ZERO)
                         .untilAsserted(

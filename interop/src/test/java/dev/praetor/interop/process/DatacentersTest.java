@@ -72,6 +72,35 @@ final class DatacentersTest {
         assertForwarding(theirs, ours, "dc1");
     }
 
+    private static void assertStreams(TestAgent local, TestAgent remote, String datacenter) {
+        String path = "/v1/health/service/watched?dc=" + datacenter;
+        String index = local.get(path).headers().firstValue("X-Consul-Index").orElseThrow();
+        remote.put("/v1/agent/service/register", "{\"Name\": \"watched\", \"ID\": \"after-" + index + "\"}");
+        await().atMost(TIMEOUT).untilAsserted(() -> {
+            HttpResponse<String> woken = local.get(path + "&wait=10s&index=" + index);
+            assertThat(okBody(woken)).contains("after-" + index);
+            assertThat(woken.headers().firstValue("X-Consul-Query-Backend")).hasValue("streaming");
+        });
+    }
+
+    @Test
+    void serversAndClientAgentsStreamRemoteServices() {
+        TestAgent near = track(TestAgent.start(directory, flags("dc1", "near")));
+        TestAgent far = track(TestAgent.start(directory, withWanJoin(flags("dc2", "far"), near)));
+        awaitFederation(near, far);
+        TestAgent client = track(TestAgent.start(
+                directory,
+                List.of(
+                        "-node=client",
+                        "-retry-join=" + near.lanAddress(),
+                        "-data-dir=" + directory.resolve("client"))));
+        for (TestAgent agent : List.of(near, client)) {
+            assertStreams(agent, far, "dc2");
+            assertThat(agent.get("/v1/health/service/web?dc=nowhere&index=1").body())
+                    .endsWith("No path to datacenter");
+        }
+    }
+
     /** Tests writes, reads, blocking queries and prepared query failover from one agent to the other's datacenter. */
     private static void assertForwarding(TestAgent local, TestAgent remote, String name) {
         String dc = "?dc=" + name;
@@ -91,6 +120,7 @@ final class DatacentersTest {
         await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(okBody(local.get("/v1/health/service/only-" + name + dc)))
                         .contains("only-" + name));
+        assertStreams(local, remote, name);
         local.post("/v1/query", """
             {"Name": "far-%s", "Service": {"Service": "only-%s", "Failover": {"NearestN": 1}}}
             """.formatted(name, name));

@@ -183,6 +183,11 @@ final class GatewayFederationTest {
                 assertThat(local.put("/v1/kv/key?dc=" + remote, value).body()).startsWith("true");
             });
             assertThat(agents.get(1 - position).get("/v1/kv/key?raw").body()).isEqualTo(value);
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(local.get("/v1/health/service/gateway?index=1&wait=5s&dc=" + remote)
+                                    .headers()
+                                    .firstValue("X-Consul-Query-Backend"))
+                            .hasValue("streaming"));
             // A server has a coordinate for the other only after a ping and its ack, which travel as packets.
             await().atMost(TIMEOUT)
                     .until(() -> local.get("/v1/coordinate/datacenters").body().contains("s_" + remote));

@@ -1,5 +1,6 @@
 package dev.praetor.model.agentless;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 @GoStruct("OwnedInstances")
 public record OwnedInstances(
-        @Nullable List<OwnedInstance> instances, @Inline QueryMeta meta) {
+        @Nullable List<OwnedInstance> instances, @Inline QueryMeta meta) implements OrderedResponse {
 
     public List<OwnedInstance> instancesOrEmpty() {
         return instances == null ? List.of() : instances;

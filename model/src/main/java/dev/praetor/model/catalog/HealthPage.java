@@ -1,5 +1,6 @@
 package dev.praetor.model.catalog;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.PageInfo;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
@@ -12,4 +13,4 @@ import org.jspecify.annotations.Nullable;
 public record HealthPage(
         @Nullable List<CheckServiceNode> nodes,
         PageInfo page,
-        @Inline QueryMeta meta) {}
+        @Inline QueryMeta meta) implements OrderedResponse {}

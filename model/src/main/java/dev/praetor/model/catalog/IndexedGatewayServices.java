@@ -1,5 +1,6 @@
 package dev.praetor.model.catalog;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -9,4 +10,4 @@ import org.jspecify.annotations.Nullable;
 /** A response listing the services of a gateway. */
 @GoStruct("IndexedGatewayServices")
 public record IndexedGatewayServices(
-        @Nullable List<GatewayService> services, @Inline QueryMeta meta) {}
+        @Nullable List<GatewayService> services, @Inline QueryMeta meta) implements OrderedResponse {}

@@ -1,5 +1,6 @@
 package dev.praetor.model.catalog;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -11,4 +12,4 @@ import org.jspecify.annotations.Nullable;
 public record IndexedNodeDump(
         @Nullable List<NodeInfo> importedDump,
         @Nullable List<NodeInfo> dump,
-        @Inline QueryMeta meta) {}
+        @Inline QueryMeta meta) implements OrderedResponse {}

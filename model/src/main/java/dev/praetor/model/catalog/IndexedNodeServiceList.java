@@ -1,6 +1,7 @@
 package dev.praetor.model.catalog;
 
 import dev.praetor.model.removal.PendingRemoval;
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record IndexedNodeServiceList(
         NodeServiceList nodeServices,
         @Addition @Nullable List<PendingRemoval> removals,
-        @Inline QueryMeta meta) {
+        @Inline QueryMeta meta) implements OrderedResponse {
 
     public IndexedNodeServiceList(NodeServiceList nodeServices, QueryMeta meta) {
         this(nodeServices, null, meta);

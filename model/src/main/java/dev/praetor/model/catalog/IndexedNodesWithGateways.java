@@ -1,5 +1,6 @@
 package dev.praetor.model.catalog;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -14,4 +15,5 @@ public record IndexedNodesWithGateways(
         @Nullable List<CheckServiceNode> importedNodes,
         @Nullable List<CheckServiceNode> nodes,
         @Nullable List<GatewayService> gateways,
-        @Inline QueryMeta meta) {}
+        @Inline QueryMeta meta)
+        implements OrderedResponse {}

@@ -1,6 +1,7 @@
 package dev.praetor.model.config;
 
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import java.util.List;
 
@@ -9,4 +10,4 @@ import java.util.List;
  *
  * @param kind empty if the list contains all kinds
  */
-public record IndexedConfigEntries(String kind, List<ConfigEntry> entries, QueryMeta meta) {}
+public record IndexedConfigEntries(String kind, List<ConfigEntry> entries, QueryMeta meta) implements OrderedResponse {}

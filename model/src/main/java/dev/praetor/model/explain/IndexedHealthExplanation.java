@@ -1,5 +1,6 @@
 package dev.praetor.model.explain;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -7,4 +8,4 @@ import dev.praetor.model.wire.Inline;
 /** The RPC response for a health explanation. */
 @GoStruct("IndexedHealthExplanation")
 public record IndexedHealthExplanation(
-        @Inline HealthExplanation explanation, @Inline QueryMeta meta) {}
+        @Inline HealthExplanation explanation, @Inline QueryMeta meta) implements OrderedResponse {}

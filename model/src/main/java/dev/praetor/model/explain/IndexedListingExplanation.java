@@ -1,5 +1,6 @@
 package dev.praetor.model.explain;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -12,4 +13,4 @@ import org.jspecify.annotations.Nullable;
  */
 @GoStruct("IndexedListingExplanation")
 public record IndexedListingExplanation(
-        @Nullable ListingExplanation listing, @Inline QueryMeta meta) {}
+        @Nullable ListingExplanation listing, @Inline QueryMeta meta) implements OrderedResponse {}

@@ -2,6 +2,7 @@ package dev.praetor.model.follow;
 
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -25,7 +26,8 @@ public record FollowResponse(
         Overlap overlap,
         String permissions,
         @Unsigned long restoreIndex,
-        @Inline QueryMeta meta) {
+        @Inline QueryMeta meta)
+        implements OrderedResponse {
 
     /** The response holds the rows. */
     public static final String ROWS = "rows";

@@ -1,5 +1,6 @@
 package dev.praetor.model.kv;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record IndexedDirEntries(
         @Nullable List<DirEntry> entries,
         @Inline QueryMeta meta,
-        @Addition @Nullable Instant expires) {
+        @Addition @Nullable Instant expires) implements OrderedResponse {
 
     public IndexedDirEntries(@Nullable List<DirEntry> entries, QueryMeta meta) {
         this(entries, meta, null);

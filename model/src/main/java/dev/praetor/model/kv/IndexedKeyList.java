@@ -1,6 +1,7 @@
 package dev.praetor.model.kv;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -10,4 +11,4 @@ import org.jspecify.annotations.Nullable;
 /** A response listing keys. */
 @GoStruct("IndexedKeyList")
 public record IndexedKeyList(
-        @Nullable List<Bytes> keys, @Inline QueryMeta meta) {}
+        @Nullable List<Bytes> keys, @Inline QueryMeta meta) implements OrderedResponse {}

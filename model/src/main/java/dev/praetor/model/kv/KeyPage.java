@@ -1,6 +1,7 @@
 package dev.praetor.model.kv;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.PageInfo;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
@@ -14,4 +15,4 @@ public record KeyPage(
         @Nullable List<DirEntry> entries,
         @Nullable List<Bytes> keys,
         PageInfo page,
-        @Inline QueryMeta meta) {}
+        @Inline QueryMeta meta) implements OrderedResponse {}

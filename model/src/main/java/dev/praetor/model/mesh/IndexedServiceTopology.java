@@ -1,5 +1,6 @@
 package dev.praetor.model.mesh;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -11,4 +12,5 @@ import org.jspecify.annotations.Nullable;
 public record IndexedServiceTopology(
         @Nullable ServiceTopology serviceTopology,
         @Key("FilteredByACLs") boolean filteredByAcls,
-        @Inline QueryMeta meta) {}
+        @Inline QueryMeta meta)
+        implements OrderedResponse {}

@@ -1,7 +1,4 @@
 package dev.praetor.model.request;
 
 /** A frequently requested response whose encoding stays the same until the catalog changes. */
-public interface CatalogResponse {
-
-    QueryMeta meta();
-}
+public interface CatalogResponse extends OrderedResponse {}

@@ -1,5 +1,6 @@
 package dev.praetor.model.session;
 
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Inline;
@@ -9,4 +10,4 @@ import org.jspecify.annotations.Nullable;
 /** A response listing sessions. */
 @GoStruct("IndexedSessions")
 public record IndexedSessions(
-        @Nullable List<Session> sessions, @Inline QueryMeta meta) {}
+        @Nullable List<Session> sessions, @Inline QueryMeta meta) implements OrderedResponse {}

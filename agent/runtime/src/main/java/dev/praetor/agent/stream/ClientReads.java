@@ -10,12 +10,12 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.http2.GrpcObserver;
+import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.select.ServerHealth;
 import dev.praetor.server.route.ServerProbe;
-import java.time.Duration;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The first steps of a client agent's request chain, which serve reads without a server where they can. An RPC passes
  * {@link DnsFallback} if DNS sent it, and then {@link LocalReads} and {@link StreamedHealth}, unless a setting has
- * disabled them. Thread-safe.
+ * disabled them. {@link SharedQueries} and {@link ObservedRouter} follow. Thread-safe.
  */
 public final class ClientReads implements AutoCloseable {
 
@@ -55,28 +55,31 @@ public final class ClientReads implements AutoCloseable {
     private final @Nullable StreamedHealth streamed;
     private final @Nullable OutageCopies outageCopies;
 
-    public ClientReads(RuntimeConfig config, Context agent, Servers servers, GrpcObserver observer) {
+    /** Creates the steps. The gate sees each response from a server first. */
+    public ClientReads(
+            RuntimeConfig config, Context agent, Servers servers, ObservedRouter.Observer gate, GrpcObserver observer) {
         outage = new ServerOutage(servers.health()::anyResponds, agent.clock(), agent.timers(), agent.random());
         boolean enabled = config.get(RpcKeys.USE_LOCAL_READS);
         boolean deniesInOutage =
                 config.get(AclKeys.ENABLED) && config.remoteAcls().downPolicy().equals("deny");
         SeenIndexes seen = new SeenIndexes(agent.datacenter(), agent.clock());
-        Router observed = outage.observing(enabled ? seen.observing(servers.router()) : servers.router());
+        List<ObservedRouter.Observer> observers =
+                new ArrayList<>(enabled ? List.of(gate, seen, outage) : List.of(gate, outage));
         OutageCopies copies = enabled && !deniesInOutage
                 ? new OutageCopies(
                         agent,
-                        observed,
+                        new ObservedRouter(servers.router(), List.copyOf(observers)),
                         seen,
                         config.remoteAcls().ttls().token(),
                         HeapShare.LAST_DNS_RESULTS.bytes(),
                         outage::isOngoing)
                 : null;
         outageCopies = copies;
+        if (copies != null) {
+            observers.add(copies);
+        }
         Router remote = new SharedQueries(
-                copies == null ? observed : copies.observingWrites(observed),
-                _ -> true,
-                config.queryTimes(),
-                agent.clock());
+                new ObservedRouter(servers.router(), observers), _ -> true, config.queryTimes(), agent.clock());
         streamed = config.get(RpcKeys.USE_STREAMING_BACKEND)
                 ? new StreamedHealth(
                         remote,
@@ -104,7 +107,6 @@ public final class ClientReads implements AutoCloseable {
                     server -> servers.probe().read(server, true),
                     agent,
                     seen,
-                    aclTtl(config),
                     copies == null ? _ -> {} : copies::forget);
             router = local;
             forDns = local::callForDns;
@@ -113,15 +115,6 @@ public final class ClientReads implements AutoCloseable {
             forDns = router;
         }
         dnsRouter = copies == null ? forDns : new DnsFallback(forDns, copies, outage, agent);
-    }
-
-    private static Duration aclTtl(RuntimeConfig config) {
-        return config.get(AclKeys.ENABLED)
-                ? Collections.max(List.of(
-                        config.remoteAcls().ttls().token(),
-                        config.remoteAcls().ttls().policy(),
-                        config.remoteAcls().ttls().role()))
-                : Duration.ZERO;
     }
 
     public Router router() {

@@ -5,7 +5,6 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The router that keeps DNS working while no server responds. It records the result of every stale read in
- * {@link OutageCopies}. When a repeated read is slow or fails, {@link ServerOutage} decides whether to use that result.
+ * {@link OutageCopies}. When a read is slow or fails, {@link ServerOutage} decides whether to use that result.
  * After the first seconds of an outage no read waits for a server, so unknown names fail at once and cannot crowd out
  * known ones. Thread-safe.
  */
@@ -67,9 +66,6 @@ final class DnsFallback implements Router {
         DnsRead<Q, R> read = new DnsRead<>(method, request);
         if (outage.isOngoing()) {
             return afterGrace(read, () -> copies.lookUp(read, router, caller));
-        }
-        if (!copies.contains(read) && !(request instanceof NodeSpecificRequest)) {
-            return copies.lookUp(read, router, caller);
         }
         return HedgedRead.of(
                 copies.lookUp(read, router, caller),

@@ -52,6 +52,9 @@ final class HealthView {
     /** This many streams in a row may end before their snapshot is complete. */
     private static final int MAX_ATTEMPTS = 3;
 
+    /** The pause before the last attempt, in which the agent can find another server. */
+    private static final Duration FAILOVER_DELAY = Duration.ofMillis(500);
+
     private static final Backoff OFFLINE_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
 
     /** Longer than the agent's cache pauses between two queries. */
@@ -84,9 +87,6 @@ final class HealthView {
     @GuardedBy("this")
     private @Nullable Status end;
 
-    @GuardedBy("this")
-    private long snapshotBytes;
-
     /** The streams that hold instances: that of the state, and a newer one whose snapshot is incomplete. */
     @GuardedBy("this")
     private final Set<Stream> holders = new HashSet<>();
@@ -108,12 +108,9 @@ final class HealthView {
     @GuardedBy("this")
     private @Nullable Consumer<Status> pin;
 
-    /** The events that no blocking query waited for, since the last call of {@link #usage}. */
+    /** The events that no blocking query waited for, since the last call of {@link #takeUnawaitedEvents}. */
     @GuardedBy("this")
     private long unawaitedEvents;
-
-    @GuardedBy("this")
-    private long unawaitedBytes;
 
     private volatile @Nullable Live live;
 
@@ -202,7 +199,7 @@ final class HealthView {
                 end(TOO_LARGE);
             } else if (next != null) {
                 onState.accept(next);
-                publish(next, !hasSnapshot, origin, message.length);
+                publish(next, !hasSnapshot, origin);
             } else {
                 live = null;
             }
@@ -215,7 +212,7 @@ final class HealthView {
                 if (end != null) {
                     return null;
                 }
-                snapshotBytes = (holders.add(this) ? 0 : snapshotBytes) + (hasSnapshot ? 0 : event.length);
+                holders.add(this);
                 if (!materialized.apply(event)) {
                     return null;
                 }
@@ -229,11 +226,12 @@ final class HealthView {
         public void ended(Status status) {
             boolean retry;
             boolean partial;
+            boolean failedBefore;
             synchronized (HealthView.this) {
                 ended = true;
                 live = null;
                 call = null;
-                attempts++;
+                failedBefore = attempts++ > 0;
                 partial = !hasSnapshot && holders.contains(this);
                 // The server resets a stream when the token's permissions change or a snapshot is restored.
                 if (status.code() == Code.ABORTED) {
@@ -244,7 +242,9 @@ final class HealthView {
                 }
                 retry = attempts < MAX_ATTEMPTS && !isFinal(status);
             }
-            if (retry) {
+            if (retry && failedBefore && status.code() == Code.UNAVAILABLE) {
+                context.timers().schedule(FAILOVER_DELAY, HealthView.this::begin);
+            } else if (retry) {
                 begin();
             } else if (isTokenDenied(status) || status.code() == Code.UNIMPLEMENTED) {
                 end(status);
@@ -289,7 +289,7 @@ final class HealthView {
      * Publishes new instances. A snapshot can differ from the previous state at the same or a lower index, because the
      * token's permissions changed or a backup was restored. It then wakes every reader.
      */
-    private void publish(KnownInstances next, boolean snapshot, ServerStreams.@Nullable Origin origin, int eventBytes) {
+    private void publish(KnownInstances next, boolean snapshot, ServerStreams.@Nullable Origin origin) {
         List<HealthReader> woken;
         synchronized (this) {
             if (end != null) {
@@ -301,7 +301,6 @@ final class HealthView {
                 snapshots++;
             } else if (readers.isEmpty()) {
                 unawaitedEvents++;
-                unawaitedBytes += eventBytes;
             }
             live = origin == null ? null : new Live(next, snapshots, origin);
             attempts = 0;
@@ -415,7 +414,6 @@ final class HealthView {
             ended = end;
             pin = ended == null ? listener : null;
             unawaitedEvents = 0;
-            unawaitedBytes = 0;
         }
         if (ended != null) {
             listener.accept(ended);
@@ -433,13 +431,10 @@ final class HealthView {
         close();
     }
 
-    /** Adds the events since the last call to the given counts of local reads. */
-    synchronized ViewPolicy.Usage usage(long servedReads, long missedReads) {
-        ViewPolicy.Usage usage =
-                new ViewPolicy.Usage(servedReads, missedReads, unawaitedEvents, unawaitedBytes, snapshotBytes);
+    synchronized long takeUnawaitedEvents() {
+        long events = unawaitedEvents;
         unawaitedEvents = 0;
-        unawaitedBytes = 0;
-        return usage;
+        return events;
     }
 
     /** Adds a reader, which may get its response immediately. Returns false if the view has ended. */

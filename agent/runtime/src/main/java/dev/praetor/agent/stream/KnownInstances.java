@@ -5,17 +5,19 @@ import dev.praetor.base.memory.HeapPool;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.InstanceSet;
+import dev.praetor.model.filter.FilterSize;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.endpoint.health.HealthServiceNodes;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
+import dev.praetor.state.table.HeapSize;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of a service at one index. Readers with the same filter share a response as long as the memory budget
@@ -40,13 +42,6 @@ final class KnownInstances {
     @GuardedBy("this")
     private boolean released;
 
-    /** The last argument and result of {@link #inForm}. */
-    @GuardedBy("this")
-    private @Nullable ServerForm form;
-
-    @GuardedBy("this")
-    private @Nullable KnownInstances reformed;
-
     KnownInstances(@Unsigned long index, InstanceSet instances, HeapPool memory) {
         this.index = index;
         this.instances = instances;
@@ -66,21 +61,6 @@ final class KnownInstances {
         return instances.instances();
     }
 
-    /** Returns this state as a server would encode it, or {@code null} if the form lacks one of its instances. */
-    @SuppressWarnings("ReferenceEquality") // each read has its own form
-    synchronized @Nullable KnownInstances inForm(ServerForm serverForm) {
-        if (reformed == null && form != serverForm && !released) {
-            form = serverForm;
-            List<CheckServiceNode> converted = serverForm.apply(instances());
-            if (converted != null) {
-                reformed = converted.equals(instances())
-                        ? this
-                        : new KnownInstances(index, instances.with(converted), memory);
-            }
-        }
-        return reformed;
-    }
-
     /** Returns whether this state is newer than a reader's index. Always true for index 0. */
     boolean isAfter(@Unsigned long readerIndex) {
         return readerIndex == 0 || Long.compareUnsigned(index, readerIndex) > 0;
@@ -90,18 +70,15 @@ final class KnownInstances {
         return index == other.index && instances.equals(other.instances);
     }
 
-    /**
-     * Returns the instances that match a filter.
-     *
-     * @param filterBytes the estimated size of the filter
-     */
-    RpcResponse<IndexedCheckServiceNodes> response(Matching matching, long filterBytes) {
+    /** Returns the instances that match the filters of a request. */
+    RpcResponse<IndexedCheckServiceNodes> response(Matching matching, ServiceSpecificRequest request) {
         RpcResponse<IndexedCheckServiceNodes> cached = responses.get(matching);
         if (cached != null) {
             return cached;
         }
         long bytes = ENTRY_OVERHEAD
-                + filterBytes
+                + HeapSize.of(request)
+                + FilterSize.of(request.options().filter())
                 + (long) Integer.BYTES * instances().size();
         return responses.size() < MAX_SHARED && charge(bytes)
                 ? responses.computeIfAbsent(matching, key -> create(key, new ViewEncodings(this::chargeEncoding)))
@@ -128,13 +105,7 @@ final class KnownInstances {
 
     /** Returns the memory of the shared responses to the budget. Idempotent. */
     synchronized void release() {
-        if (released) {
-            return;
-        }
         released = true;
-        if (reformed != null) {
-            reformed.release();
-        }
         memory.release(charged);
         charged = 0;
     }

@@ -7,7 +7,6 @@ import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
@@ -30,8 +29,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The router that serves the stale health queries of often read services from their views, and makes them show this
- * agent's own writes. Every other call passes through. Thread-safe.
+ * The router that serves frequent DNS lookups from views, and makes all stale health queries show this agent's own
+ * writes. Every other call passes through. Thread-safe.
  */
 final class LocalReads implements Router {
 
@@ -65,7 +64,6 @@ final class LocalReads implements Router {
     /**
      * @param streams owns the views, and handles all other calls. Closing it stops this router too
      * @param seen must observe the responses and events of {@code streams}
-     * @param aclTtl how long the agent may cache outdated permissions
      * @param onDenied gets the token of a stream that a server has rejected
      */
     LocalReads(
@@ -73,7 +71,6 @@ final class LocalReads implements Router {
             Function<ServerAddress, Reply<QueryMeta>> probe,
             ClientReads.Context agent,
             SeenIndexes seen,
-            Duration aclTtl,
             Consumer<String> onDenied) {
         this.streams = streams;
         this.datacenter = agent.datacenter();
@@ -88,9 +85,7 @@ final class LocalReads implements Router {
                 streams,
                 origin -> contacts.computeIfAbsent(origin, key -> new StreamContact(key, probe, agent.clock())),
                 writes,
-                seen,
-                agent.permissions(),
-                aclTtl);
+                seen);
         timers.schedule(REVIEW_INTERVAL, this::review);
     }
 
@@ -99,7 +94,7 @@ final class LocalReads implements Router {
         return route(method, request, caller, false);
     }
 
-    /** Like {@link #call}, for DNS, which shows less of a result and so can be served locally more often. */
+    /** Like {@link #call}, but may serve the read from a view, whose results are exact enough only for DNS. */
     <Q, R> Reply<RpcResponse<R>> callForDns(Method<Q, R> method, Q request, Caller caller) {
         return route(method, request, caller, true);
     }
@@ -143,24 +138,21 @@ final class LocalReads implements Router {
             return fromServer(request, caller, now);
         }
         ViewKey key = ViewKey.of(request);
-        LocalView view = views.get(key);
-        if (view == null) {
+        boolean mayBeLocal = forDns && request.options().filter().isEmpty();
+        LocalView view = mayBeLocal ? views.get(key) : null;
+        RpcResponse<IndexedCheckServiceNodes> response = view == null ? null : view.read(request, now);
+        if (response != null) {
+            servedReads.increment();
+            return Reply.of(response);
+        }
+        long shown = streams.indexOf(key);
+        return fromServer(request, caller, now).then(read -> {
             // Only successful reads count, so an outage or an unknown token opens no stream.
-            return fromServer(request, caller, now).map(response -> {
+            if (mayBeLocal && view == null) {
                 count(key);
-                return forDns ? interned(response) : response;
-            });
-        }
-        RpcResponse<IndexedCheckServiceNodes> response = view.read(request, forDns, now);
-        if (response == null) {
-            HealthView.Live live = view.view().live();
-            long index = live == null ? 0 : live.state().index();
-            return fromServer(request, caller, now)
-                    .then(read ->
-                            read.value().meta().index() < index ? fromLeader(request, caller, read) : Reply.of(read));
-        }
-        servedReads.increment();
-        return Reply.of(response);
+            }
+            return read.value().meta().index() < shown ? fromLeader(request, caller, read) : Reply.of(read);
+        });
     }
 
     /** RPCs may go to another server than the stream. If that one lags, it would undo what the view has shown. */
@@ -192,18 +184,6 @@ final class LocalReads implements Router {
                 _ -> streams.call(HealthMethods.SERVICE_NODES, request, caller));
     }
 
-    /** DNS keeps each result for an outage, and a service's next result will mostly repeat it. */
-    private RpcResponse<IndexedCheckServiceNodes> interned(RpcResponse<IndexedCheckServiceNodes> response) {
-        List<CheckServiceNode> instances = response.value().nodes();
-        if (instances == null) {
-            return response;
-        }
-        List<CheckServiceNode> shared =
-                instances.stream().map(streams.interner()::intern).toList();
-        return new RpcResponse<>(
-                new IndexedCheckServiceNodes(shared, response.value().meta()), response.encodings());
-    }
-
     private void count(ViewKey key) {
         long now = clock.nanoTime();
         ViewPolicy policy = candidates.get(key);
@@ -216,11 +196,11 @@ final class LocalReads implements Router {
         }
     }
 
-    /** Leaves half of the memory to blocking queries, for which a stream saves more, and to growth. */
+    /** Leaves most of the memory to blocking queries, for which a stream saves more, and to growth. */
     private boolean open(ViewKey key, ViewPolicy policy, long now) {
         HeapPool memory = streams.memory();
         HealthView view =
-                views.size() < MAX_VIEWS && memory.reserved() < memory.allowance() / 2 ? streams.view(key) : null;
+                views.size() < MAX_VIEWS && memory.reserved() < memory.allowance() / 4 ? streams.view(key) : null;
         if (view == null) {
             return false;
         }

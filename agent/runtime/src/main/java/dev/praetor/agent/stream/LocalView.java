@@ -1,35 +1,35 @@
 package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.base.Lists;
-import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.grpc.subscribe.LeaderContact;
-import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Authorizer;
-import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.catalog.CheckServiceNode;
+import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.MinIndex;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
-import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
-import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the stale reads of one service and token from a {@link HealthView}, whenever the result is known to be one that
+ * Serves the DNS lookups of one service and token from a {@link HealthView}, whenever the result is known to be one that
  * a server could give. The package's design note lists the conditions. Thread-safe.
  */
 final class LocalView {
@@ -46,57 +46,37 @@ final class LocalView {
     /** A view closes after this many differences in a row. A single one usually means that an event was under way. */
     private static final int MAX_DIFFERENCES = 3;
 
-    /** How often HTTP reads check the token's permissions, which the agent caches for {@code acl.token_ttl}. */
-    private static final Duration PERMISSIONS_INTERVAL = Duration.ofSeconds(10);
-
-    /** The oldest result for HTTP. By default, consul-template repeats a read on the leader if it is any older. */
-    private static final Duration MAX_HTTP_AGE = Duration.ofSeconds(2);
-
     /** The dependencies shared by all local views of an agent. */
     record Context(
             StreamedHealth streams,
             Function<ServerStreams.Origin, StreamContact> contacts,
             RecentWrites writes,
-            SeenIndexes seen,
-            LocalPermissions permissions,
-            Duration aclTtl) {}
+            SeenIndexes seen) {}
 
     /**
      * An unfiltered read from a server that agreed with the view. It also shows that the token may make the read at all.
      *
      * @param snapshot the stream's snapshot that preceded the read. A change of permissions causes a new one
-     * @param form {@code null} if ACLs hid instances, or there was no memory for it
      * @param viewIndex the index of the view at the comparison. A concurrent reader may still hold an earlier state
      * @param seen the sequence of the newest {@link SeenIndexes.Mark} that the view is known to include
      */
-    private record Reference(
-            int snapshot, @Nullable ServerForm form, long index, long viewIndex, long seen, long sentAt) {}
+    private record Reference(int snapshot, long index, long viewIndex, long seen, long sentAt) {}
 
     private final Context context;
     private final ViewKey key;
     private final HealthView view;
     private final ViewPolicy policy;
-    private final LongAdder served = new LongAdder();
-    private final LongAdder missed = new LongAdder();
+
+    /** The reads that were served since the last review, less those that only confirmed the view. */
+    private final LongAdder saved = new LongAdder();
+
     private final AtomicBoolean referencing = new AtomicBoolean();
     private volatile long referencedAt;
-    private volatile long permissionsAt;
-    private volatile int permissionsSnapshot;
-
-    /** The snapshot for which ACLs can hide no instance from the token, or 0. */
-    private volatile int seesAllIn;
-
     private volatile @Nullable Reference reference;
     private volatile RecentWrites.@Nullable Verdict verdict;
 
     @GuardedBy("this")
-    private long charged;
-
-    @GuardedBy("this")
     private int differences;
-
-    @GuardedBy("this")
-    private boolean released;
 
     LocalView(Context context, ViewKey key, HealthView view, ViewPolicy policy, long now) {
         this.context = context;
@@ -104,48 +84,32 @@ final class LocalView {
         this.view = view;
         this.policy = policy;
         referencedAt = now - REFERENCE_INTERVAL.toNanos();
-        permissionsAt = now - PERMISSIONS_INTERVAL.toNanos();
     }
 
     HealthView view() {
         return view;
     }
 
-    /**
-     * Returns the response, or {@code null} if the read must go to a server.
-     *
-     * @param forDns whether the reader ignores the order, the ACL flag and the encoding of the instances
-     */
+    /** Returns the response, or {@code null} if the read must go to a server. */
     @Nullable
-    RpcResponse<IndexedCheckServiceNodes> read(ServiceSpecificRequest request, boolean forDns, long now) {
+    RpcResponse<IndexedCheckServiceNodes> read(ServiceSpecificRequest request, long now) {
         HealthView.Live live = view.live();
         if (live == null) {
             return null;
         }
-        LeaderContact contact = context.contacts().apply(live.origin()).within(maxStale(request, forDns), now);
+        Duration maxAge = Collections.min(List.of(request.options().maxStaleDuration(), StreamContact.MAX_AGE));
+        LeaderContact contact = context.contacts().apply(live.origin()).within(maxAge, now);
         Reference known = reference(live, now);
-        KnownInstances state = known == null ? null : forDns ? live.state() : exact(live, known, now);
-        if (contact == null || known == null || state == null) {
-            // The first reads of a snapshot always miss, however many there are.
-            missed.add(referencing.get() ? 0 : 1);
-            return null;
-        }
-        if (mayLackWrite(state, now)) {
+        KnownInstances state = live.state();
+        if (contact == null || known == null || mayLackWrite(state, now)) {
             return null;
         }
         if (!includes(context.seen().latest(), live, known)) {
-            // The reference read is the only extra cost, and a miss counts as half a read.
-            missed.add(readReference(live, now) ? 2 : 0);
+            saved.add(readReference(live, now) ? -1 : 0);
             return null;
         }
-        RpcResponse<IndexedCheckServiceNodes> shared;
-        try {
-            shared = state.response(Matching.of(request), HealthReader.filterBytes(request));
-        } catch (RpcException invalidFilter) {
-            // A server words the error.
-            return null;
-        }
-        served.increment();
+        RpcResponse<IndexedCheckServiceNodes> shared = state.response(Matching.of(request), request);
+        saved.increment();
         // A server's index also moves for instances that ACLs hide. With the view's lower index, the copy for an outage
         // would take each lookup for a restore.
         long index = state.index() == known.viewIndex() ? Math.max(state.index(), known.index()) : state.index();
@@ -158,13 +122,6 @@ final class LocalView {
         return new RpcResponse<>(new IndexedCheckServiceNodes(shared.value().nodes(), meta), shared.encodings());
     }
 
-    /** A bound of zero means none over HTTP, but accepts only the leader's results for DNS. */
-    private static Duration maxStale(ServiceSpecificRequest request, boolean forDns) {
-        Duration bound = request.options().maxStaleDuration();
-        Duration limit = forDns ? StreamContact.MAX_AGE : MAX_HTTP_AGE;
-        return (forDns || bound.isPositive()) && bound.compareTo(limit) < 0 ? bound : limit;
-    }
-
     /** Returns whether the view has every change of its service up to a mark. */
     private static boolean includes(SeenIndexes.Mark mark, HealthView.Live live, @Nullable Reference known) {
         return live.state().index() >= mark.index()
@@ -172,22 +129,6 @@ final class LocalView {
                         && known.snapshot() == live.snapshot()
                         && live.state().index() >= known.viewIndex()
                         && known.seen() >= mark.sequence());
-    }
-
-    private @Nullable KnownInstances exact(HealthView.Live live, Reference known, long now) {
-        checkPermissions(live.snapshot(), now);
-        // The index of an empty result moves without an event.
-        if (known.form() == null
-                || seesAllIn != live.snapshot()
-                || live.state().index() < known.index()
-                || live.state().instances().isEmpty()) {
-            return null;
-        }
-        KnownInstances exact = live.state().inForm(known.form());
-        if (exact == null) {
-            readReference(live, now);
-        }
-        return exact;
     }
 
     private boolean mayLackWrite(KnownInstances state, long now) {
@@ -249,71 +190,52 @@ final class LocalView {
     private synchronized boolean compare(
             HealthView.Live before, IndexedCheckServiceNodes read, SeenIndexes.Mark mark, long sentAt) {
         HealthView.Live live = view.live();
-        if (released || live == null || live.snapshot() != before.snapshot()) {
+        if (live == null || live.snapshot() != before.snapshot()) {
             return true;
         }
         List<CheckServiceNode> instances = Lists.orEmpty(read.nodes());
-        if (!ServerForm.agree(instances, live.state().instances())
-                && !ServerForm.agree(instances, before.state().instances())) {
+        if (!agree(instances, live.state().instances())
+                && !agree(instances, before.state().instances())) {
             reference = null;
             return ++differences < MAX_DIFFERENCES;
         }
         differences = 0;
-        ServerForm form = read.meta().resultsFilteredByAcls()
-                ? null
-                : new ServerForm(instances, live.state().instances());
-        HeapPool memory = context.streams().memory();
-        memory.release(charged);
-        boolean fits = form != null && memory.tryReserve(form.bytes());
-        charged = fits && form != null ? form.bytes() : 0;
-        reference = new Reference(
-                live.snapshot(),
-                fits ? form : null,
-                read.meta().index(),
-                live.state().index(),
-                mark.sequence(),
-                sentAt);
+        reference =
+                new Reference(live.snapshot(), read.meta().index(), live.state().index(), mark.sequence(), sentAt);
+
         return true;
     }
 
-    /** A stream does not say that it hides an instance, so only a token from which none can be hidden is served. */
-    private void checkPermissions(int snapshot, long now) {
-        if (snapshot > permissionsSnapshot) {
-            // A change of permissions causes a new snapshot, but reaches the agent's ACL cache only later.
-            permissionsAt = now
-                    - PERMISSIONS_INTERVAL.toNanos()
-                    + (snapshot > 1 ? context.aclTtl().toNanos() : 0);
-            permissionsSnapshot = snapshot;
-        }
-        if (now - permissionsAt < PERMISSIONS_INTERVAL.toNanos()) {
-            return;
-        }
-        permissionsAt = now;
-        context.permissions()
-                .of(key.token())
-                .whenDone(outcome -> seesAllIn = outcome instanceof Outcome.Success<Permissions>(Permissions granted)
-                                && !granted.isFallback()
-                                && canReadAll(granted.authorizer())
-                        ? snapshot
-                        : 0);
+    /** Compares versions, because a stream differs from a response in its order and in details such as empty maps. */
+    private static boolean agree(List<CheckServiceNode> read, List<CheckServiceNode> streamed) {
+        return read.size() == streamed.size() && versions(read).equals(versions(streamed));
     }
 
-    private boolean canReadAll(Authorizer authorizer) {
-        return authorizer.allowsAll(Resource.NODE, Access.READ)
-                && (authorizer.allowsAll(Resource.SERVICE, Access.READ)
-                        || (!key.connect() && authorizer.allows(Resource.SERVICE, Access.READ, key.service())));
+    private static Map<List<String>, Long> versions(List<CheckServiceNode> instances) {
+        Map<List<String>, Long> versions = new HashMap<>();
+        for (CheckServiceNode instance : instances) {
+            Node node = Objects.requireNonNull(instance.node());
+            NodeService service = Objects.requireNonNull(instance.service());
+            versions.put(List.of(node.node()), node.raftIndex().modifyIndex());
+            versions.put(List.of(node.node(), service.id()), service.raftIndex().modifyIndex());
+            for (HealthCheck check : Lists.orEmpty(instance.checks())) {
+                versions.put(
+                        List.of(node.node(), service.id(), check.checkId()),
+                        check.raftIndex().modifyIndex());
+            }
+        }
+        return versions;
     }
 
     /** Returns whether the view is still worth its cost, judged by the time since the last call. */
     boolean review(long now) {
-        return policy.keeps(view.usage(served.sumThenReset(), missed.sumThenReset()), now);
+        HealthView.Live live = view.live();
+        int instances = live == null ? 0 : live.state().instances().size();
+        return policy.keeps(saved.sumThenReset(), view.takeUnawaitedEvents(), instances, now);
     }
 
-    /** Releases the memory, and returns the policy for the next view. */
-    synchronized ViewPolicy release(long now) {
-        released = true;
-        context.streams().memory().release(charged);
-        charged = 0;
+    /** Returns the policy for the next view. */
+    ViewPolicy release(long now) {
         policy.closed(now);
         return policy;
     }

@@ -13,6 +13,7 @@ import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.server.route.ServerProbe;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * returned, and is read again in the background so that it is ready for an outage. Thread-safe. This object's lock
  * guards the copies, and is not held during calls.
  */
-final class OutageCopies implements AutoCloseable {
+final class OutageCopies implements ObservedRouter.Observer, AutoCloseable {
 
     private static final int MAX_ENTRIES = 16_384;
 
@@ -75,7 +76,7 @@ final class OutageCopies implements AutoCloseable {
         copies = new BoundedCache<>(MAX_ENTRIES, HeapShare.LAST_DNS_RESULTS, maxBytes, this::trim);
         tokens = new CopyTokens(
                 agent,
-                new TokenWatches(servers, agent.datacenter(), agent.timers()),
+                new TokenWatches(servers, agent),
                 inOutage,
                 token -> removeIf(copy -> copy.key().token().equals(token)));
         seen.onChange(this::scheduleRefresh);
@@ -118,10 +119,6 @@ final class OutageCopies implements AutoCloseable {
                         origin,
                         read.options().token())
                 : Subject.ofService(ViewKey.of(service), origin);
-    }
-
-    boolean contains(DnsRead<?, ?> read) {
-        return copies.get(keyOf(read)) != null;
     }
 
     /** Returns the result of a read, or {@code null} if there is none or the agent knows of something newer. */
@@ -226,26 +223,17 @@ final class OutageCopies implements AutoCloseable {
         }
     }
 
-    /** Returns a router that outdates the copies that a catalog write affects, before its caller gets the response. */
-    Router observingWrites(Router router) {
-        return new Router() {
-            @Override
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                List<WriteTarget> targets = WriteTarget.of(method, request);
-                Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-                if (targets.isEmpty() || !seen.isLocal(method, request)) {
-                    return reply;
-                }
-                return reply.map(response -> {
-                    // Otherwise, creating a token just before an outage would disable all of DNS.
-                    targets.stream()
-                            .distinct()
-                            .filter(target -> !target.equals(WriteTarget.EVERYTHING))
-                            .forEach(target -> written(target));
-                    return response;
-                });
-            }
-        };
+    /** Outdates the copies that a catalog write affects. */
+    @Override
+    public <Q> void responded(Method<Q, ?> method, Q request, Object response) {
+        List<WriteTarget> targets = WriteTarget.of(method, request);
+        if (!targets.isEmpty() && seen.isLocal(method, request)) {
+            // Otherwise, creating a token just before an outage would disable all of DNS.
+            targets.stream()
+                    .distinct()
+                    .filter(target -> !target.equals(WriteTarget.EVERYTHING))
+                    .forEach(this::written);
+        }
     }
 
     private synchronized void written(WriteTarget target) {

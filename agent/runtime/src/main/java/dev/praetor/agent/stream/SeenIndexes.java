@@ -2,48 +2,34 @@ package dev.praetor.agent.stream;
 
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.BoundedCache;
-import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
-import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthPage;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
-import dev.praetor.model.catalog.IndexedGatewayServices;
 import dev.praetor.model.catalog.IndexedHealthChecks;
-import dev.praetor.model.catalog.IndexedNodeDump;
 import dev.praetor.model.catalog.IndexedNodeServiceList;
 import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.IndexedNodesWithGateways;
-import dev.praetor.model.catalog.IndexedServiceList;
 import dev.praetor.model.catalog.IndexedServiceNodes;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServices;
-import dev.praetor.model.config.ConfigEntryResponse;
-import dev.praetor.model.config.IndexedConfigEntries;
-import dev.praetor.model.config.IndexedGenericConfigEntries;
 import dev.praetor.model.follow.FollowRequest;
 import dev.praetor.model.follow.FollowResponse;
-import dev.praetor.model.kv.IndexedDirEntries;
-import dev.praetor.model.kv.IndexedKeyList;
-import dev.praetor.model.kv.KeyPage;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
-import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.OrderedResponse;
 import dev.praetor.model.request.ServiceSpecificRequest;
-import dev.praetor.model.session.IndexedSessions;
 import dev.praetor.model.txn.TxnReadResponse;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnResult;
-import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
-import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.ObservedRouter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -58,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * The newest state of the local datacenter that this agent has seen in a response or an event: overall, which views
  * must reach, and per service and node, which the copies for an outage must reach. Thread-safe.
  */
-final class SeenIndexes {
+final class SeenIndexes implements ObservedRouter.Observer {
 
     private static final int MAX_NEEDED = 16_384;
     private static final int MAX_NEEDED_BYTES = 3 << 20;
@@ -170,30 +156,22 @@ final class SeenIndexes {
                 };
     }
 
-    /** Returns a router that notes the response to each read and transaction before its caller gets it. */
-    Router observing(Router router) {
-        return new Router() {
-            @Override
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-                boolean returnsState = method.routing().optionsOf(request) != null || request instanceof TxnRequest;
-                if (!returnsState || !isLocal(method, request)) {
-                    return reply;
-                }
-                return reply.map(response -> {
-                    if (response.value() instanceof IndexedCheckServiceNodes found
-                            && request instanceof ServiceSpecificRequest read
-                            && method.name().equals(HealthMethods.SERVICE_NODES.name())
-                            && !read.ingress()
-                            && read.options().at() == null) {
-                        note(ViewKey.of(read), found.meta().index(), Lists.orEmpty(found.nodes()));
-                    } else {
-                        noteResponse(request, response.value());
-                    }
-                    return response;
-                });
-            }
-        };
+    /** Notes the response to a read or transaction. */
+    @Override
+    public <Q> void responded(Method<Q, ?> method, Q request, Object response) {
+        boolean returnsState = method.routing().optionsOf(request) != null || request instanceof TxnRequest;
+        if (!returnsState || !isLocal(method, request)) {
+            return;
+        }
+        if (response instanceof IndexedCheckServiceNodes found
+                && request instanceof ServiceSpecificRequest read
+                && method.name().equals(HealthMethods.SERVICE_NODES.name())
+                && !read.ingress()
+                && read.options().at() == null) {
+            note(ViewKey.of(read), found.meta().index(), Lists.orEmpty(found.nodes()));
+        } else {
+            noteResponse(request, response);
+        }
     }
 
     /** Notes the current instances of a service. */
@@ -207,7 +185,9 @@ final class SeenIndexes {
 
     /** A prepared query and a transaction have no index, so only their rows count. */
     private synchronized void noteResponse(Object request, Object response) {
-        raise(raftIndex(response));
+        if (response instanceof OrderedResponse ordered) {
+            raise(ordered.meta().index());
+        }
         switch (response) {
             case IndexedServiceNodes found
             when request instanceof ServiceSpecificRequest read ->
@@ -265,29 +245,6 @@ final class SeenIndexes {
                 noteCheck(result.check());
             }
         }
-    }
-
-    /** Lists the responses that applications act on. Not every index is a Raft index: that of user events is a hash. */
-    private static long raftIndex(Object response) {
-        return switch (response) {
-            case CatalogResponse found -> found.meta().index();
-            case HealthPage found -> found.meta().index();
-            case IndexedNodeServiceList found -> found.meta().index();
-            case IndexedServiceList found -> found.meta().index();
-            case IndexedNodeDump found -> found.meta().index();
-            case IndexedNodesWithGateways found -> found.meta().index();
-            case IndexedGatewayServices found -> found.meta().index();
-            case IndexedDirEntries found -> found.meta().index();
-            case IndexedKeyList found -> found.meta().index();
-            case KeyPage found -> found.meta().index();
-            case IndexedSessions found -> found.meta().index();
-            case ConfigEntryResponse found -> found.meta().index();
-            case IndexedConfigEntries found -> found.meta().index();
-            case FollowResponse found -> found.meta().index();
-            case IndexedGenericConfigEntries found -> found.meta().index();
-            case OwnedInstances found -> found.meta().index();
-            default -> 0;
-        };
     }
 
     private void noteInstances(@Nullable List<CheckServiceNode> instances) {

@@ -6,11 +6,9 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
-import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
-import dev.praetor.protocol.Router;
+import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Routing;
-import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -25,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe. The lock is not held during callbacks.
  */
-final class ServerOutage implements AutoCloseable {
+final class ServerOutage implements ObservedRouter.Observer, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.client");
 
@@ -61,22 +59,12 @@ final class ServerOutage implements AutoCloseable {
         return Duration.ofNanos(clock.nanoTime() - beganAt);
     }
 
-    /** Returns a router that ends an outage when an RPC succeeds. */
-    Router observing(Router router) {
-        return new Router() {
-            @Override
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                Reply<RpcResponse<R>> reply = router.call(method, request, caller);
-                // A server that cannot serve reads yet still responds to the other kinds.
-                if (!ongoing || method.routing().kind() != Routing.Kind.LEADER) {
-                    return reply;
-                }
-                return reply.map(response -> {
-                    end();
-                    return response;
-                });
-            }
-        };
+    /** Ends an outage. A server that cannot serve reads yet still responds to the other kinds of RPC. */
+    @Override
+    public <Q> void responded(Method<Q, ?> method, Q request, Object response) {
+        if (ongoing && method.routing().kind() == Routing.Kind.LEADER) {
+            end();
+        }
     }
 
     /** Returns whether any server responds. Never fails. */

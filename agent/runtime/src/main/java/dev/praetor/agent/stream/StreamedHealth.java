@@ -23,6 +23,7 @@ import dev.praetor.server.endpoint.health.HealthServiceNodes.Matching;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -61,7 +62,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
     private final RandomGenerator random;
     private final ConcurrentMap<ViewKey, HealthView> views = new ConcurrentHashMap<>();
     private final Predicate<ServiceSpecificRequest> inScope;
-    private final InstanceInterner interner = new InstanceInterner();
+    private final Semaphore remoteSlots;
     private volatile boolean closed;
     private volatile BiConsumer<ViewKey, KnownInstances> listener = (_, _) -> {};
 
@@ -92,6 +93,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
         this.times = times;
         this.timers = timers;
         this.random = random;
+        // Views of a silent datacenter never load, and must leave room for local ones.
+        remoteSlots = new Semaphore((int) Math.min(MAX_VIEWS, memory.limit() / ViewKey.EMPTY_VIEW_BYTES) / 2);
         scheduleSweep();
     }
 
@@ -174,7 +177,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         if (existing != null) {
             return existing;
         }
-        if (views.size() >= MAX_VIEWS || key.hasOverlongName() || !memory.tryReserve(key.bytes())) {
+        if (views.size() >= MAX_VIEWS || key.hasOverlongName() || !reserve(key)) {
             return null;
         }
         HealthView created = new HealthView(
@@ -185,7 +188,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 (view, status) -> ended(key, view, status));
         HealthView other = views.putIfAbsent(key, created);
         if (other != null) {
-            memory.release(key.bytes());
+            release(key);
             return other;
         }
         created.begin();
@@ -213,17 +216,34 @@ public final class StreamedHealth implements Router, AutoCloseable {
         return memory;
     }
 
-    InstanceInterner interner() {
-        return interner;
+    /** Returns the index of a live view, or 0 if there is none. */
+    long indexOf(ViewKey key) {
+        HealthView view = views.get(key);
+        HealthView.Live live = view == null ? null : view.live();
+        return live == null ? 0 : live.state().index();
     }
 
     boolean isClosed() {
         return closed;
     }
 
+    private boolean reserve(ViewKey key) {
+        boolean fits = memory.tryReserve(key.bytes());
+        if (fits && key.isRemote() && !remoteSlots.tryAcquire()) {
+            memory.release(key.bytes());
+            return false;
+        }
+        return fits;
+    }
+
+    private void release(ViewKey key) {
+        memory.release(key.bytes());
+        remoteSlots.release(key.isRemote() ? 1 : 0);
+    }
+
     private void remove(ViewKey key, HealthView view) {
         if (views.remove(key, view)) {
-            memory.release(key.bytes());
+            release(key);
         }
     }
 

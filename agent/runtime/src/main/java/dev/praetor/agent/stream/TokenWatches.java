@@ -1,10 +1,7 @@
 package dev.praetor.agent.stream;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.praetor.base.reply.Outcome;
+import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.time.QueryPacing;
-import dev.praetor.base.time.Timers;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.acl.ACLTokenResponse;
 import dev.praetor.model.error.ErrorCode;
@@ -17,7 +14,6 @@ import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Learns at once that a token was deleted, through a blocking query on it. The agent's ACL cache learns that only after
@@ -35,106 +31,70 @@ final class TokenWatches {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final Router router;
-    private final String datacenter;
-    private final Timers timers;
+    private final ClientReads.Context agent;
     private final ConcurrentMap<String, Watch> watches = new ConcurrentHashMap<>();
 
-    TokenWatches(Router router, String datacenter, Timers timers) {
+    TokenWatches(Router router, ClientReads.Context agent) {
         this.router = router;
-        this.datacenter = datacenter;
-        this.timers = timers;
+        this.agent = agent;
     }
 
     /** Does nothing if the token is already watched. A watch ends at its first error, so call this regularly. */
     void start(String token, Runnable onDeleted) {
         Watch watch = new Watch(token, onDeleted);
         if (watches.size() < MAX_WATCHES && watches.putIfAbsent(token, watch) == null) {
-            watch.query(0);
+            watch.loop.begin();
         }
     }
 
     void stop(String token) {
         Watch watch = watches.remove(token);
         if (watch != null) {
-            watch.cancel();
+            watch.loop.close();
         }
     }
 
-    private final class Watch {
+    private Reply<ACLTokenResponse> read(String token, long index) {
+        QueryOptions options = new QueryOptionsBuilder()
+                .token(token)
+                .allowStale(true)
+                .minQueryIndex(index)
+                .maxQueryTime(WAIT)
+                .build();
+        var request = new ACLTokenGetRequest(token, ACLTokenGetRequest.SECRET, false, agent.datacenter(), options);
+        return router.call(AclMethods.TOKEN_READ, request, Caller.SELF).map(RpcResponse::value);
+    }
+
+    private final class Watch implements BlockingQueryLoop.Listener<ACLTokenResponse> {
 
         private final String token;
         private final Runnable onDeleted;
-
-        @GuardedBy("this")
-        private @Nullable Reply<?> running;
-
-        @GuardedBy("this")
-        private boolean cancelled;
+        private final BlockingQueryLoop<ACLTokenResponse> loop;
 
         Watch(String token, Runnable onDeleted) {
             this.token = token;
             this.onDeleted = onDeleted;
+            var subject = new BlockingQueryLoop.Subject<ACLTokenResponse>(
+                    index -> read(token, index), found -> found.meta().index());
+            loop = new BlockingQueryLoop<>(subject, PAUSE, this, agent.clock(), agent.timers(), agent.random());
         }
 
-        void query(long index) {
-            if (isCancelled()) {
-                return;
-            }
-            QueryOptions options = new QueryOptionsBuilder()
-                    .token(token)
-                    .allowStale(true)
-                    .minQueryIndex(index)
-                    .maxQueryTime(WAIT)
-                    .build();
-            Reply<RpcResponse<ACLTokenResponse>> reply = router.call(
-                    AclMethods.TOKEN_READ,
-                    new ACLTokenGetRequest(token, ACLTokenGetRequest.SECRET, false, datacenter, options),
-                    Caller.SELF);
-            synchronized (this) {
-                running = reply;
-            }
-            reply.whenDone(outcome -> handle(index, outcome));
-            if (isCancelled()) {
-                reply.cancel();
+        @Override
+        public void responded(ACLTokenResponse found) {
+            if (found.token() == null) {
+                end(true);
             }
         }
 
-        private void handle(long index, Outcome<RpcResponse<ACLTokenResponse>> outcome) {
-            switch (outcome) {
-                case Outcome.Success<RpcResponse<ACLTokenResponse>>(RpcResponse<ACLTokenResponse> response) -> {
-                    ACLTokenResponse found = response.value();
-                    if (found.token() == null) {
-                        end(true);
-                    } else {
-                        timers.schedule(
-                                PAUSE,
-                                () -> query(QueryPacing.nextIndex(
-                                        index, found.meta().index())));
-                    }
-                }
-                case Outcome.Failure<RpcResponse<ACLTokenResponse>>(Throwable cause) ->
-                    end(ErrorCode.of(cause).isAclNotFound());
-            }
+        @Override
+        public void failed(Throwable cause) {
+            end(ErrorCode.of(cause).isAclNotFound());
         }
 
         private void end(boolean deleted) {
+            loop.close();
             if (watches.remove(token, this) && deleted) {
                 onDeleted.run();
-            }
-        }
-
-        private synchronized boolean isCancelled() {
-            return cancelled;
-        }
-
-        void cancel() {
-            Reply<?> last;
-            synchronized (this) {
-                cancelled = true;
-                last = running;
-            }
-            if (last != null) {
-                last.cancel();
             }
         }
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record ViewKey(String service, boolean connect, String token, String datacenter, String peer) {
 
     /** The estimated size in bytes of a view and its stream, without names and instances. */
-    private static final int EMPTY_VIEW_BYTES = 3072;
+    static final int EMPTY_VIEW_BYTES = 3072;
 
     ViewKey(String service, boolean connect, String token) {
         this(service, connect, token, "", "");

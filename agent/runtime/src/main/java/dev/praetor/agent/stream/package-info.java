@@ -36,8 +36,7 @@
  *
  * <h2>Local reads</h2>
  *
- * <p><b>Problem.</b> A <em>view</em> holds the instances of one service as one token sees them, and a stream keeps it up
- * to date. Serving stale reads from it saves the RPC, but a stream says less than a response does. It is silent both when
+ * <p><b>Problem.</b> Serving DNS from a view saves the RPC, but a stream says less than a response. It is silent both when
  * nothing changes and when its server is frozen, it omits hidden instances without saying so, and it lags behind
  * responses on other connections. Consul's servers also omit some events, such as a grant to the anonymous token.
  *
@@ -55,8 +54,6 @@
  *       view's current snapshot. It is repeated periodically, and repeated differences close the view.
  *   <li>The view has reached the highest index that the agent has seen, or the reference read came from a server that
  *       had. The second case is the usual one, because a view's index moves only when its own service changes.
- *   <li>For HTTP only: ACLs can hide no instance from the token, and the reference read contained the current version of
- *       every node and service ({@code ServerForm}).
  * </ol>
  *
  * <p><b>States.</b> A service is counted, has a view, or pauses after one; {@code ViewPolicy} decides. Blocking queries
@@ -67,13 +64,14 @@
  * when RPCs move to another. HTTP/2 pings say nothing about the leader, and Consul's servers close a connection that
  * sends them more often than every 15 seconds. Confirming each view with its own query costs as much as the reads, for an
  * agent that reads hundreds of services a few times a minute each. An index per service cannot order views, because a
- * response such as the list of all checks does not say which services lost an instance.
+ * response such as the list of all checks does not say which services lost an instance. Serving stale HTTP reads too
+ * costs more than it saves under a mixed load, because they need a server's exact JSON and ACL header.
  *
  * <h2>DNS during an outage</h2>
  *
  * <p>The agent learns about a service from streams, from responses that it forwards and from its own writes, in no
  * particular order. It must not serve a copy once it knows of something newer. {@code SeenIndexes} therefore notes the
- * catalog rows in each response and event before any client gets it.
+ * index and catalog rows of each {@code OrderedResponse} and event before any client gets it.
  *
  * <p>Views cannot cover an outage, because rarely read services have none. {@code OutageCopies} therefore keeps one
  * {@code IndexedCopy} per service and token, which shares the view's instances if there is a view. Without one, it holds

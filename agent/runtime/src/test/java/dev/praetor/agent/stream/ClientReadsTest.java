@@ -67,6 +67,7 @@ final class ClientReadsTest {
                             ConfigFixture.dev(setting),
                             new ClientReads.Context("dc1", LocalPermissions.OFF, metrics, clock, timers, new Random(1)),
                             servers(dialer, pool, clock, timers),
+                            new SeenIndexes("dc1", clock),
                             GrpcObserver.NONE)) {
                 for (int read = 0; read < 5; read++) {
                     assertThat(resolves(reads)).isTrue();

@@ -53,6 +53,7 @@ import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.QueryMethods;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
@@ -123,9 +124,9 @@ final class DnsFallbackTest {
                 new Random(1));
         outage = new ServerOutage(this::anyResponds, clock, timers, agent.random());
         seen = new SeenIndexes("dc1", clock);
-        Router servers = outage.observing(seen.observing(this::callServer));
+        Router servers = new ObservedRouter(this::callServer, List.of(seen, outage));
         copies = new OutageCopies(agent, servers, seen, Duration.ofSeconds(30), 50_000, outage::isOngoing);
-        http = copies.observingWrites(servers);
+        http = new ObservedRouter(servers, List.of(copies));
         dns = new DnsFallback(http, copies, outage, agent);
     }
 
@@ -500,6 +501,13 @@ final class DnsFallbackTest {
 
         assertThat(resolve("web", 30_000)).isEqualTo("waiting");
         assertThat(outageChecks).isEqualTo(4);
+    }
+
+    @Test
+    void aNameWithoutACopyAlsoRevealsTheOutage() {
+        setAll(Health.KILLED);
+        assertThat(resolve("web", 2300)).startsWith("No server responds");
+        assertThat(resolve("db", 0)).startsWith("No server responds");
     }
 
     @Test

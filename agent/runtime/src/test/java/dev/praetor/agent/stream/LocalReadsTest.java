@@ -3,6 +3,7 @@ package dev.praetor.agent.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.http.JsonLists;
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.HeapPool;
@@ -33,7 +34,6 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenDeleteRequest;
 import dev.praetor.model.acl.ACLTokenSetRequest;
-import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.catalog.CheckServiceNodeCodec;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.ServicePolicy;
@@ -60,12 +60,12 @@ import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.ObservedRouter;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.TxnMethods;
 import dev.praetor.protocol.auth.AclSettings;
-import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.settings.ConnectSettings;
 import dev.praetor.protocol.settings.HistorySettings;
 import dev.praetor.protocol.settings.QueryTimes;
@@ -97,7 +97,6 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -128,7 +127,6 @@ final class LocalReadsTest {
     private final HeapPool memory = HeapPool.of(HeapShare.FOLLOWED_SERVICES, 10_000_000);
     private final Queue<QueryOptions> sentReads = new ConcurrentLinkedQueue<>();
     private final Queue<String> denied = new ConcurrentLinkedQueue<>();
-    private final Map<String, Authorizer> authorizers = new ConcurrentHashMap<>(Map.of(ROOT, Authorizer.everything()));
 
     /** Whether the server's streams have stopped sending. */
     private volatile boolean lagging;
@@ -152,6 +150,7 @@ final class LocalReadsTest {
     private ServerPort port;
     private StreamedHealth streams;
     private LocalReads local;
+    private ClientReads.Context agent;
 
     @BeforeEach
     void start() throws IOException {
@@ -200,7 +199,7 @@ final class LocalReadsTest {
         Random random = new Random(1);
         SeenIndexes seen = new SeenIndexes("dc1", clock);
         streams = new StreamedHealth(
-                seen.observing(recording),
+                new ObservedRouter(recording, List.of(seen)),
                 new ServerStreams(new Dialer(loops, TransportSecurity.PLAIN), () -> address),
                 _ -> true,
                 "dc1",
@@ -208,21 +207,15 @@ final class LocalReadsTest {
                 timers,
                 random,
                 memory);
-        ClientReads.Context agent = new ClientReads.Context(
+        agent = new ClientReads.Context(
                 "dc1",
-                token -> Reply.of(new Permissions(authorizers.getOrDefault(token, Authorizer.nothing()), "id")),
+                LocalPermissions.OFF,
                 new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers),
                 clock,
                 timers,
                 random);
         streams.onState((key, state) -> seen.note(key, state.index(), state.instances()));
-        local = new LocalReads(
-                streams,
-                _ -> Reply.of(Objects.requireNonNull(consulContact)),
-                agent,
-                seen,
-                Duration.ofSeconds(30),
-                denied::add);
+        local = new LocalReads(streams, _ -> Reply.of(Objects.requireNonNull(consulContact)), agent, seen, denied::add);
         until(() -> describe(server, query("web", ROOT).build(), true).startsWith("["));
         register(server, "a", "web", "passing");
     }
@@ -378,7 +371,6 @@ final class LocalReadsTest {
         Random random = new Random(seed);
         ACLPolicy changing = setPolicy("", "changing", READ_ALL);
         String changingToken = token(changing).secretId();
-        authorizers.put(changingToken, Authorizer.everything());
         String proxiesOnly = "service_prefix \"proxy\" { policy = \"read\" } node_prefix \"\" { policy = \"read\" }";
         List<String> tokens = List.of(
                 ROOT,
@@ -392,14 +384,13 @@ final class LocalReadsTest {
             if (random.nextInt(10) == 0) {
                 boolean all = random.nextBoolean();
                 setPolicy(changing.id(), "changing", all ? READ_ALL : READ_ONE_NODE);
-                authorizers.put(changingToken, all ? Authorizer.everything() : Authorizer.nothing());
                 timers.advance(Duration.ofSeconds(10));
             }
             change(random, random.nextInt(10) == 0 ? local : server);
             timers.advance(Duration.ofSeconds(1));
             // Without this, the test would also pass if every read went to the server.
             ServiceSpecificRequest web = query("web", ROOT).build();
-            warm(describe(server, web, false).equals("[]") ? local::callForDns : local, web);
+            warm(local::callForDns, web);
             for (int read = 0; read < 25; read++) {
                 ServiceSpecificRequest request = randomQuery(random, pick(random, tokens));
                 boolean overHttp = random.nextBoolean();
@@ -481,22 +472,24 @@ final class LocalReadsTest {
         register(server, "c", "db", "passing");
         ServiceSpecificRequest web = query("web", ROOT).build();
         ServiceSpecificRequest db = query("db", ROOT).build();
-        warm(local, web);
-        warm(local, db);
+        warm(local::callForDns, web);
+        warm(local::callForDns, db);
         lagging = true;
         register(local, "B", "web", "passing");
-        assertThat(isLocal(local, db)).isTrue();
-        assertThat(call(local, HealthMethods.SERVICE_NODES, web).nodes()).hasSize(2);
+        assertThat(isLocal(local::callForDns, db)).isTrue();
+        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web).nodes())
+                .hasSize(2);
         assertThat(sentReads.remove().allowStale()).isFalse();
 
         timers.advance(Duration.ofSeconds(2));
-        warm(local, db);
+        warm(local::callForDns, db);
         call(
                 local,
                 CatalogMethods.DEREGISTER,
                 new DeregisterRequest("", "C", "", "", "", WriteRequest.reportingIndex(ROOT)));
         sentReads.clear();
-        assertThat(call(local, HealthMethods.SERVICE_NODES, db).nodes()).isEmpty();
+        assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, db).nodes())
+                .isEmpty();
         assertThat(sentReads.remove().minAppliedIndex()).isNotNull();
     }
 
@@ -511,11 +504,11 @@ final class LocalReadsTest {
             })
     void aTransactionIsVisibleAlthoughTheStreamLags(String operation) {
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local, web);
-        String before = describe(local, web, true);
+        warm(local::callForDns, web);
+        String before = describe(local::callForDns, web, true);
         lagging = true;
         write(local, TxnMethods.APPLY, "'Ops': [{" + operation + "}]");
-        assertThat(describe(local, web, true)).isNotEqualTo(before).isEqualTo(describe(server, web, true));
+        assertThat(describe(local::callForDns, web, true)).isNotEqualTo(before).isEqualTo(describe(server, web, true));
     }
 
     @ParameterizedTest
@@ -524,28 +517,28 @@ final class LocalReadsTest {
         consulContact = consul ? new QueryMeta(1, Duration.ZERO, true, "", false, 0, false) : null;
         register(server, "c", "db", "passing");
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local, query("db", ROOT).build());
-        warm(local, web);
+        warm(local::callForDns, query("db", ROOT).build());
+        warm(local::callForDns, web);
         lagging = true;
         register(server, "a", "web", "critical");
 
         call(local, HealthMethods.SERVICE_CHECKS, web);
 
-        assertThat(describe(local, web, true)).contains("critical");
-        warm(local, query("db", ROOT).build());
-        assertThat(describe(local, web, true)).contains("critical");
+        assertThat(describe(local::callForDns, web, true)).contains("critical");
+        warm(local::callForDns, query("db", ROOT).build());
+        assertThat(describe(local::callForDns, web, true)).contains("critical");
     }
 
     @Test
     void aChangeThatATransactionReturnedIsVisibleAlthoughTheStreamLags() {
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local, web);
+        warm(local::callForDns, web);
         lagging = true;
         register(server, "a", "web", "critical");
 
         write(local, TxnMethods.READ, "'Ops': [{'Check': {'Verb': 'get', 'Check': {'Node': 'a', 'CheckID': 'web'}}}]");
 
-        assertThat(describe(local, web, true)).contains("critical");
+        assertThat(describe(local::callForDns, web, true)).contains("critical");
     }
 
     @Test
@@ -553,12 +546,12 @@ final class LocalReadsTest {
         ServiceSpecificRequest web = query("web", ROOT).build();
         IndexedCheckServiceNodes before = call(server, HealthMethods.SERVICE_NODES, web);
         register(server, "a", "web", "critical");
-        warm(local, web);
+        warm(local::callForDns, web);
         onFollower = before;
         frozen = true;
         timers.advance(Duration.ofSeconds(3));
 
-        assertThat(describe(local, web, true)).contains("critical");
+        assertThat(describe(local::callForDns, web, true)).contains("critical");
     }
 
     /** With a lower index, the lookup would look like a restore, and the copy for an outage would not be served. */
@@ -611,38 +604,28 @@ final class LocalReadsTest {
     }
 
     @Test
-    void aNarrowedPolicyIsReportedWhileTheOldOneIsStillCached() {
-        ACLPolicy policy = setPolicy("", "changing", READ_ALL);
-        String token = token(policy).secretId();
-        authorizers.put(token, Authorizer.everything());
-        ServiceSpecificRequest web = query("web", token).build();
-        warm(local, web);
-        HealthView view = streams.view(ViewKey.of(web));
-        int snapshot = view.live().snapshot();
+    void httpReadsGoToAServerButShowTheAgentsWrites() {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        for (int read = 0; read < 10; read++) {
+            assertThat(isLocal(local, web)).isFalse();
+        }
+        assertThat(memory.reserved()).isZero();
 
-        setPolicy(policy.id(), "changing", READ_ONE_NODE);
-        until(() -> {
-            HealthView.Live live = view.live();
-            return live != null && live.snapshot() > snapshot;
-        });
-        warm(local::callForDns, web);
-        register(server, "c", "web", "passing");
-
-        assertThat(call(local, HealthMethods.SERVICE_NODES, web).meta().resultsFilteredByAcls())
-                .isTrue();
+        onFollower = call(server, HealthMethods.SERVICE_NODES, web);
+        register(local, "c", "web", "passing");
+        assertThat(call(local, HealthMethods.SERVICE_NODES, web).nodes()).hasSize(2);
     }
 
     @Test
     void aFrozenServerMakesResultsAgeUntilReadsGoToTheServers() {
         ServiceSpecificRequest web = query("web", ROOT).build();
-        warm(local, web);
+        warm(local::callForDns, web);
         frozen = true;
         ServiceSpecificRequest bounded = query("web", ROOT)
                 .options(stale(ROOT).maxStaleDuration(Duration.ofSeconds(2)).build())
                 .build();
         timers.advance(Duration.ofMillis(2100));
         assertThat(isLocal(local::callForDns, bounded)).isFalse();
-        assertThat(isLocal(local, web)).isFalse();
         assertThat(call(local::callForDns, HealthMethods.SERVICE_NODES, web)
                         .meta()
                         .lastContact())
@@ -655,15 +638,16 @@ final class LocalReadsTest {
     void aConsulServerWithoutALeaderDoesNotMakeResultsFresh() {
         ServiceSpecificRequest web = query("web", ROOT).build();
         consulContact = new QueryMeta(1, Duration.ofSeconds(1), false, "", false, 0, false);
-        warm(local, web);
-        QueryMeta meta = call(local, HealthMethods.SERVICE_NODES, web).meta();
+        warm(local::callForDns, web);
+        QueryMeta meta =
+                call(local::callForDns, HealthMethods.SERVICE_NODES, web).meta();
         assertThat(meta.lastContact()).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
         assertThat(meta.knownLeader()).isFalse();
 
         consulContact = new QueryMeta(1, Duration.ofNanos(Long.MAX_VALUE), false, "", false, 0, false);
         timers.advance(Duration.ofSeconds(5));
         for (int read = 0; read < 20; read++) {
-            assertThat(isLocal(local, web)).isFalse();
+            assertThat(isLocal(local::callForDns, web)).isFalse();
         }
     }
 
@@ -711,7 +695,7 @@ final class LocalReadsTest {
                 return server.call(method, request, caller);
             }
         };
-        new TokenWatches(recording, "dc1", timers).start(token.secretId(), () -> denied.add("deleted"));
+        new TokenWatches(recording, agent).start(token.secretId(), () -> denied.add("deleted"));
         until(() -> {
             timers.advance(Duration.ofMillis(100));
             return indexes.size() == 2;
@@ -723,9 +707,9 @@ final class LocalReadsTest {
 
     @Test
     void onlyStaleReadsAreLocalAndAnIdleViewCloses() {
-        warm(local, query("web", ROOT).build());
+        warm(local::callForDns, query("web", ROOT).build());
         assertThat(isLocal(
-                        local,
+                        local::callForDns,
                         query("web", ROOT)
                                 .options(stale(ROOT).allowStale(false).build())
                                 .build()))

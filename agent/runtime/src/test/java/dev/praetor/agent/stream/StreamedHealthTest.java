@@ -347,6 +347,18 @@ final class StreamedHealthTest {
     }
 
     @Test
+    void aSilentDatacenterLeavesRoomForLocalViews() {
+        datacenter = "dc2";
+        for (int count = 0; count < 100; count++) {
+            assertThat(read("service" + count, 1, false)).isNotDone();
+        }
+        queries.clear();
+        datacenter = "";
+        assertThat(read("db", 1, false)).isNotDone();
+        assertThat(queries).isEmpty();
+    }
+
+    @Test
     void streamsOnlyAsManyServicesAsFit() {
         for (int count = 0; count < 100; count++) {
             assertThat(read("service" + count, 1, false)).isNotDone();

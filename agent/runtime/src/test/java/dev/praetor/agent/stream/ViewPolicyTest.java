@@ -2,7 +2,6 @@ package dev.praetor.agent.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.agent.stream.ViewPolicy.Usage;
 import dev.praetor.build.Seed;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.Test;
 final class ViewPolicyTest {
 
     private static final long SECOND = 1_000_000_000L;
-    private static final int INSTANCE_BYTES = 400;
 
     /** Simulates an hour of random reads and events on a service of 20 instances. Returns the share of local reads. */
     private static double localShare(double readsPerSecond, double eventsPerSecond) {
@@ -32,7 +30,7 @@ final class ViewPolicyTest {
             }
             events += open && random.nextDouble() < eventsPerSecond / 100 ? 1 : 0;
             if (open && tick % 1000 == 0) {
-                open = policy.keeps(new Usage(served, 0, events, events * INSTANCE_BYTES, 20 * INSTANCE_BYTES), now);
+                open = policy.keeps(served, events, 20, now);
                 served = 0;
                 events = 0;
                 if (!open) {
@@ -63,9 +61,9 @@ final class ViewPolicyTest {
         ViewPolicy policy = new ViewPolicy(0);
         assertThat(IntStream.range(0, 5).mapToObj(_ -> policy.opensAfterRead(0)))
                 .containsExactly(false, false, false, true, false);
-        Usage idle = new Usage(0, 0, 0, 0, INSTANCE_BYTES);
-        assertThat(policy.keeps(idle, 170 * SECOND)).isTrue();
-        assertThat(policy.keeps(idle, 190 * SECOND)).isFalse();
+
+        assertThat(policy.keeps(0, 0, 1, 170 * SECOND)).isTrue();
+        assertThat(policy.keeps(0, 0, 1, 190 * SECOND)).isFalse();
         policy.closed(190 * SECOND);
         assertThat(IntStream.range(0, 9).mapToObj(_ -> policy.opensAfterRead(195 * SECOND)))
                 .containsOnly(false);

@@ -58,9 +58,10 @@ public final class RpcKeys {
             .doc("Lets client agents stream service health from this server.");
     public static final Key<Boolean> USE_STREAMING_BACKEND = KEYS.flag(
                     "use_streaming_backend", true, "UseStreamingBackend")
-            .doc("Serves blocking health queries from streams.");
+            .doc("Serves blocking and cached health queries from streams. A server streams only from other"
+                    + " datacenters.");
     public static final Key<Boolean> USE_LOCAL_READS = KEYS.flag("use_local_reads", true)
-            .doc("Lets a client agent serve DNS and stale health queries from streams, and DNS from its last results"
+            .doc("Lets a client agent serve DNS from streams, and from its last results"
                     + " while no server responds.");
     public static final Key<Double> ENTRY_FETCH_RATE = RELOADABLE
             .decimal("cache.entry_fetch_rate", Double.POSITIVE_INFINITY, "Cache.EntryFetchRate")
