@@ -96,6 +96,16 @@ public final class KvMethods {
             SyncRequestCodec.INSTANCE,
             Codecs.BOOL);
 
+    /** Fails as {@link #SYNC} would, but writes nothing. Returns whether anything would change. */
+    public static final Method<SyncRequest, Boolean> CHECK_SYNC = new Method<>(
+            "Praetor.CheckSync",
+            Feature.BASELINE,
+            PermissionRules.of(check(KEY, READ)),
+            RateClass.WRITE,
+            Routing.<SyncRequest>write().harmlessToRepeat(),
+            SyncRequestCodec.INSTANCE,
+            Codecs.BOOL);
+
     /** Lists one page of the entries or key names under a prefix, or counts them. */
     public static final Method<KeyPageRequest, KeyPage> PAGE = new Method<>(
             "Praetor.KeyPage",

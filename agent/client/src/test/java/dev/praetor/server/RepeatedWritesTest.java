@@ -256,7 +256,15 @@ class RepeatedWritesTest {
                     .toList();
             long planned = leader().node.consensus().snapshot().index();
             SyncRequest sync = new SyncRequest(
-                    "", Bytes.of("shop/"), new SyncChanges(set, null), true, planned, false, "m", TestServer.NO_TOKEN);
+                    "",
+                    Bytes.of("shop/"),
+                    new SyncChanges(set, null),
+                    true,
+                    planned,
+                    false,
+                    false,
+                    "m",
+                    TestServer.NO_TOKEN);
             assertThat(send(client, KvMethods.SYNC, sync, fault).value()).isTrue();
             assertThat(value("shop/1999")).isEqualTo(fault.name());
         }

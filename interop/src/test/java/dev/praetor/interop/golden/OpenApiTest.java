@@ -73,6 +73,7 @@ final class OpenApiTest {
         GET    | praetor/features |
         GET    | praetor/health |
         PUT    | praetor/sync?prefix=shop&message=m | {"Set": [{"Key": "shop/a", "Value": "MQ=="}]}
+        PUT    | praetor/sync-check?prefix=shop | {"Set": [{"Key": "shop/a", "Value": "Mg=="}]}
         GET    | praetor/history |
         POST   | praetor/kv-check/a.json | {
         GET    | praetor/migration |

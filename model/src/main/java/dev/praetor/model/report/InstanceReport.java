@@ -36,4 +36,13 @@ public record InstanceReport(
     public boolean isRejected() {
         return status.equals(ConfigReport.REJECTED);
     }
+
+    /** Returns this report without the reason and the names of its instance. */
+    public InstanceReport redacted() {
+        return new InstanceReport("", "", "", prefix, index, status, "", health, pending, 0);
+    }
+
+    public boolean isRedacted() {
+        return serviceId.isEmpty();
+    }
 }

@@ -11,6 +11,7 @@ import dev.praetor.model.wire.Key;
  *
  * @param prefix selects the reports whose prefix starts with it or is a prefix of it
  * @param isKey whether {@code prefix} is one key, which the reports on longer prefixes do not cover
+ * @param redacted whether to include hidden reports on keys that the caller may write, without their names
  */
 @GoStruct("ReportListRequest")
 public record ReportListRequest(
@@ -19,5 +20,6 @@ public record ReportListRequest(
         boolean isKey,
         String node,
         @Key("ServiceID") String serviceId,
+        boolean redacted,
         @Inline QueryOptions options)
         implements AddressedRead {}

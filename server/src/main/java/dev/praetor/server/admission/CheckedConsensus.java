@@ -13,6 +13,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.precondition.Effects;
 import dev.praetor.state.precondition.Precondition;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -80,6 +81,15 @@ public final class CheckedConsensus extends ForwardingConsensus {
         boolean accepted = scheduler.submit(new WriteScheduler.Write(
                 request, precondition.reliesOn(), precondition::effects, write -> run(write, start, reply)));
         return accepted ? reply : Reply.failed(new RpcException(OVERLOADED));
+    }
+
+    /** Returns why a client's command that writes keys would be rejected now, if it would. */
+    public Reply<Optional<Submission.NotAccepted>> dryRun(Command command) {
+        return next.dryRun(command)
+                .map(outcome ->
+                        outcome instanceof Submission.NotAccepted rejected && !rejected.equals(StoreQuota.WOULD_FIT)
+                                ? Optional.of(rejected)
+                                : Optional.empty());
     }
 
     /** Binds the proposals to the term of the check, because another leader may change the facts. */

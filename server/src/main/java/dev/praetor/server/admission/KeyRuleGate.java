@@ -46,10 +46,19 @@ public final class KeyRuleGate {
 
     /** @param byLeader whether a leader task sent the command, and not a client */
     Reply<Submission> admit(Command command, long expectedTerm, boolean byLeader) {
-        KeyRules rules = ledger.rules();
-        if (rules.isEmpty() || byLeader) {
+        if (ledger.rules().isEmpty() || byLeader) {
             return quota.admit(command, expectedTerm, byLeader);
         }
+        return enforce(command, () -> quota.admit(command, expectedTerm, false));
+    }
+
+    /** Like {@link #admit}, but ends in {@link StoreQuota#dryRun}. */
+    Reply<Submission> dryRun(Command command) {
+        return enforce(command, () -> quota.dryRun(command));
+    }
+
+    private Reply<Submission> enforce(Command command, Supplier<Reply<Submission>> passed) {
+        KeyRules rules = ledger.rules();
         KeyWrites writes = KeyWrites.of(command.request());
         List<DirEntry> unchecked = new ArrayList<>();
         boolean limited = false;
@@ -62,9 +71,7 @@ public final class KeyRuleGate {
                 }
             }
         }
-        Supplier<Reply<Submission>> next = limited
-                ? () -> admitWithinLimits(command, expectedTerm, writes)
-                : () -> quota.admit(command, expectedTerm, false);
+        Supplier<Reply<Submission>> next = limited ? () -> admitWithinLimits(writes, passed) : passed;
         if (unchecked.isEmpty()) {
             return next.get();
         }
@@ -77,12 +84,12 @@ public final class KeyRuleGate {
                 });
     }
 
-    private Reply<Submission> admitWithinLimits(Command command, long expectedTerm, KeyWrites writes) {
+    private Reply<Submission> admitWithinLimits(KeyWrites writes, Supplier<Reply<Submission>> passed) {
         return switch (ledger.claim(writes, raft::snapshot)) {
             case PrefixLedger.Full full -> reject(full);
             case PrefixLedger.Claim claim -> {
                 PendingReply<Submission> reply = new PendingReply<>();
-                Reply.defer(() -> quota.admit(command, expectedTerm, false)).whenDone(outcome -> {
+                Reply.defer(passed).whenDone(outcome -> {
                     ledger.release(claim);
                     reply.complete(outcome);
                 });

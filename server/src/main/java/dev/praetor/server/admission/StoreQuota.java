@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreQuota {
 
+    /** The outcome of a dry run that nothing has rejected. */
+    static final Submission WOULD_FIT = new Submission.NotAccepted("dry run");
+
     private static final long REFRESH_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** The default heaps of equal machines differ slightly, and a restore leaves an eighth of the heap free. */
@@ -117,6 +120,16 @@ public final class StoreQuota {
         }
         Command shortened = growth.kind() == Growth.Kind.HEALTH ? withShortOutput(command) : null;
         return shortened == null ? reject(usage, "this write") : raft.apply(shortened, expectedTerm);
+    }
+
+    /** Like {@link #admit} for a client's command that writes keys, but returns {@link #WOULD_FIT} instead of proposing. */
+    Reply<Submission> dryRun(Command command) {
+        StoreUsage usage = usage();
+        Growth growth = Growth.measure(schema, command, raft.snapshot());
+        long reserve = QuotaReserve.of(command, growth, false, raft.snapshot()).bytes(usage.quota());
+        boolean fits = QuotaExemptions.covers(command, false)
+                || growth.bytes() <= Math.max(0, usage.quota() + reserve - usage.bytes());
+        return fits ? Reply.of(WOULD_FIT) : reject(usage, "this write");
     }
 
     /**

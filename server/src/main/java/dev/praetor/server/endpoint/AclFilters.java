@@ -1,5 +1,6 @@
 package dev.praetor.server.endpoint;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
@@ -15,6 +16,7 @@ import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServiceName;
 import dev.praetor.model.catalog.ServiceNode;
+import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.session.Session;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +40,12 @@ public final class AclFilters {
             (permissions, entry) ->
                     permissions.allows(Resource.KEY, Access.READ, entry.key().array()));
 
-    public static final AclFilter<List<InstanceReport>> CONFIG_REPORTS = rows(
-            List.of(Resource.SERVICE, Resource.KEY),
-            (permissions, report) -> permissions.allows(Resource.SERVICE, Access.READ, report.serviceName())
-                    && permissions.allows(Resource.KEY, Access.READ, report.prefix()));
+    public static final AclFilter<List<InstanceReport>> CONFIG_REPORTS =
+            rows(List.of(Resource.SERVICE, Resource.KEY), AclFilters::canReadReport);
+
+    /** Also keeps a hidden report, redacted, if the caller may write a key that it covers and so can break its instance. */
+    public static final AclFilter<List<InstanceReport>> REDACTED_CONFIG_REPORTS =
+            new AclFilter<>(List.of(Resource.SERVICE, Resource.KEY), AclFilters::redactReports);
 
     public static final AclFilter<List<Session>> SESSIONS =
             rows(List.of(Resource.SESSION), (permissions, session) -> canRead(permissions, session));
@@ -105,6 +110,32 @@ public final class AclFilters {
     private static <E> AclFilter<List<E>> rows(List<Resource> resources, BiPredicate<Authorizer, E> isVisible) {
         return new AclFilter<>(
                 resources, (permissions, rows) -> Filters.keep(rows, row -> isVisible.test(permissions, row)));
+    }
+
+    /** Returns whether a selection includes a key name, stored or not, to which the caller has some access. */
+    public static boolean allowsSomeKey(Authorizer permissions, Access access, NameFilter keys) {
+        byte[] first = permissions
+                .allowedNames(Resource.KEY, access)
+                .firstAllowed(keys.name().array());
+        return first != null && keys.matches(Bytes.wrap(first));
+    }
+
+    private static boolean canReadReport(Authorizer permissions, InstanceReport report) {
+        return permissions.allows(Resource.SERVICE, Access.READ, report.serviceName())
+                && permissions.allows(Resource.KEY, Access.READ, report.prefix());
+    }
+
+    /** Redacted reports come last, because their position among the others would reveal their names. */
+    private static List<InstanceReport> redactReports(Authorizer permissions, List<InstanceReport> reports) {
+        List<InstanceReport> visible = Filters.keep(reports, report -> canReadReport(permissions, report));
+        if (visible.size() == reports.size()) {
+            return reports;
+        }
+        Stream<InstanceReport> redacted = reports.stream()
+                .filter(report -> !canReadReport(permissions, report)
+                        && allowsSomeKey(permissions, Access.WRITE, new NameFilter(Bytes.of(report.prefix()), true)))
+                .map(InstanceReport::redacted);
+        return Stream.concat(visible.stream(), redacted).toList();
     }
 
     private static boolean canRead(Authorizer permissions, Session session) {

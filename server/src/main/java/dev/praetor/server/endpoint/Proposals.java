@@ -133,6 +133,13 @@ public final class Proposals {
         });
     }
 
+    /** Fails if a key rule or the quota would reject a command that writes keys. Proposes nothing. */
+    public Reply<Void> dryRun(Command command) {
+        return consensus
+                .dryRun(command)
+                .then(rejection -> rejection.isEmpty() ? Reply.done() : Reply.failed(toException(rejection.get(), "")));
+    }
+
     private static Submission.Applied requireSuccess(Submission.Applied applied, String errorPrefix) {
         if (applied.result() instanceof ApplyError(ErrorCode code, String message)) {
             throw RpcException.prefixed(errorPrefix, code, message);

@@ -4,6 +4,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.system.Counters;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
 import dev.praetor.state.tree.Cursor;
@@ -81,6 +82,21 @@ public final class KeyReads {
             }
         }
         return null;
+    }
+
+    /** Returns the index of a key's last write or deletion, or 0 if it has neither a row nor a tombstone. */
+    public static @Unsigned long knownChange(StateReader state, Bytes key) {
+        DirEntry entry = get(state, key);
+        if (entry != null) {
+            return entry.raftIndex().modifyIndex();
+        }
+        Tombstone tombstone = state.table(KeyTables.TOMBSTONES).rows().get(Scope.LOCAL.prefix(), key.array());
+        return tombstone == null ? 0 : tombstone.index();
+    }
+
+    /** Returns an index after which every deletion still has its tombstone. */
+    public static @Unsigned long lastReaped(StateReader state) {
+        return Counters.keysFloor(state);
     }
 
     /** Returns an index after which no key under a prefix was written or deleted. */

@@ -78,9 +78,10 @@ public final class HistoryModule implements ServerModule {
                         context.proposals(),
                         context.settings().primary(),
                         context.settings().acl().keyList()));
-        registry.method(
-                KvMethods.SYNC,
-                new Sync(reads, context.proposals(), context.settings().acl().keyList()));
+        Sync sync =
+                new Sync(reads, context.proposals(), context.settings().acl().keyList());
+        registry.method(KvMethods.SYNC, sync);
+        registry.method(KvMethods.CHECK_SYNC, sync::check);
         registry.method(
                 HistoryMethods.ERASE,
                 (request, permissions) -> context.proposals()

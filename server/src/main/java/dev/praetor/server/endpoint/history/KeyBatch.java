@@ -15,6 +15,7 @@ import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
@@ -48,13 +49,9 @@ final class KeyBatch {
     }
 
     /** Without this check, any caller could probe prefixes to learn which hidden keys have changed. */
-    static void requireSomeAccess(Permissions permissions, NameFilter keys) {
-        byte[] first = permissions
-                .authorizer()
-                .allowedNames(Resource.KEY, Access.WRITE)
-                .firstAllowed(keys.name().array());
-        if (first == null || !keys.matches(Bytes.wrap(first))) {
-            throw permissions.denied(Resource.KEY, Access.WRITE, keys.name().toString());
+    static void requireSomeAccess(Permissions permissions, Access access, NameFilter keys) {
+        if (!AclFilters.allowsSomeKey(permissions.authorizer(), access, keys)) {
+            throw permissions.denied(Resource.KEY, access, keys.name().toString());
         }
     }
 

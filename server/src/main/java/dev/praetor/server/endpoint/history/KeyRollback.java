@@ -26,7 +26,7 @@ record KeyRollback(JournalView view, RollbackRequest request, Permissions permis
 
     WritePlan plan() {
         NameFilter keys = request.names();
-        KeyBatch.requireSomeAccess(permissions, keys);
+        KeyBatch.requireSomeAccess(permissions, Access.WRITE, keys);
         Selection selection = Selection.of(keys, HistoryKind.KEY);
         @Unsigned long to = view.resolveTarget(request.to(), selection.sections());
         view.requireNoRestore(to);

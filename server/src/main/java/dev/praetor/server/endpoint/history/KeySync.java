@@ -11,6 +11,7 @@ import dev.praetor.model.kv.SyncEntry;
 import dev.praetor.model.kv.SyncRequest;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.journal.JournalView;
 import dev.praetor.server.journal.Selection;
 import dev.praetor.state.kv.Deadlines;
@@ -19,6 +20,7 @@ import dev.praetor.state.kv.KeyReads.ChangedKey;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the transaction of a sync. */
@@ -31,11 +33,24 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
     }
 
     WritePlan plan() {
+        return plan(Access.WRITE);
+    }
+
+    /**
+     * Plans a dry run. A token that can write nothing under the prefix reviews the change for another token, and only
+     * needs to read the keys. Any other token is denied where its write would be.
+     */
+    WritePlan preview() {
+        boolean writes = AclFilters.allowsSomeKey(permissions.authorizer(), Access.WRITE, selection(request));
+        return plan(writes ? Access.WRITE : Access.READ);
+    }
+
+    private WritePlan plan(Access access) {
         NameFilter keys = selection(request);
-        validate(keys);
-        KeyBatch.requireSomeAccess(permissions, keys);
+        Set<Bytes> own = validate(keys, access);
+        KeyBatch.requireSomeAccess(permissions, access, keys);
         if (request.checked()) {
-            requireUnchanged(keys, request.cas());
+            requireUnchanged(keys, own, request.cas());
         }
         KeyBatch batch = new KeyBatch(view.state(), "sync", OUTCOME);
         for (SyncEntry entry : request.changes().setOrEmpty()) {
@@ -70,19 +85,21 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
         return Objects.requireNonNullElse(value, Bytes.EMPTY);
     }
 
-    private void validate(NameFilter keys) {
+    /** Returns the keys in the request. */
+    private Set<Bytes> validate(NameFilter keys, Access access) {
         int length = Bytes.of(request.message()).length();
         if (length > SyncRequest.MAX_MESSAGE_BYTES) {
             throw HistoryException.invalid(
                     "Invalid message: it has " + length + " bytes, and the limit is " + SyncRequest.MAX_MESSAGE_BYTES);
         }
         Set<Bytes> seen = new HashSet<>();
-        request.changes().setOrEmpty().forEach(entry -> validate(entry.key(), keys, seen));
-        request.changes().deleteOrEmpty().forEach(key -> validate(key, keys, seen));
+        request.changes().setOrEmpty().forEach(entry -> validate(entry.key(), keys, access, seen));
+        request.changes().deleteOrEmpty().forEach(key -> validate(key, keys, access, seen));
+        return seen;
     }
 
     /** An unchanged key needs permission too, because the response would otherwise confirm a guess of its value. */
-    private void validate(Bytes key, NameFilter keys, Set<Bytes> seen) {
+    private void validate(Bytes key, NameFilter keys, Access access, Set<Bytes> seen) {
         if (key.isEmpty()) {
             throw HistoryException.invalid("Missing key name");
         }
@@ -98,14 +115,14 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
         if (!seen.add(key)) {
             throw HistoryException.invalid("Invalid key " + GoQuote.quote(key.utf8()) + ": it is listed twice");
         }
-        permissions.require(Access.WRITE, key);
+        permissions.require(access, key);
     }
 
     /**
      * The state decides as long as it has the tombstones since the index, so this also works without history. Once they
      * are reaped, only the journal knows whether one of them was under the prefix.
      */
-    private void requireUnchanged(NameFilter keys, @Unsigned long cas) {
+    private void requireUnchanged(NameFilter keys, Set<Bytes> own, @Unsigned long cas) {
         if (Long.compareUnsigned(cas, view.index()) > 0) {
             throw HistoryException.future("cas", Long.toUnsignedString(cas));
         }
@@ -114,15 +131,31 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
             return;
         }
         RecordAccess access = RecordAccess.of(permissions.authorizer(), keys, keyList);
-        ChangedKey changed = KeyReads.changedAfter(view.state(), keys.name(), cas);
+        ChangedKey changed =
+                request.ownKeys() ? changedAfter(own, cas) : KeyReads.changedAfter(view.state(), keys.name(), cas);
         if (changed != null) {
             String name = access.isKeyVisible(changed.key())
                     ? GoQuote.quote(changed.key().utf8())
                     : "a key that ACLs hide";
             throw CasGuard.changed(OUTCOME, name, changed.index(), cas);
         }
+        Predicate<Bytes> inDoubt = request.ownKeys()
+                ? key -> own.contains(key) && KeyReads.knownChange(view.state(), key) == 0
+                : access::isKeyVisible;
+        if (KeyReads.lastReaped(view.state()) <= cas
+                || (request.ownKeys() && own.stream().noneMatch(inDoubt))) {
+            return;
+        }
         Selection selection = Selection.of(keys, HistoryKind.KEY);
-        CasGuard.requireUnchanged(view, cas, selection, access::isVisible, OUTCOME);
-        view.requireNotEvicted(selection, cas, access::isKeyVisible);
+        CasGuard.requireUnchanged(view, cas, selection, record -> inDoubt.test(record.name()), OUTCOME);
+        view.requireNotEvicted(selection, cas, inDoubt);
+    }
+
+    private @Nullable ChangedKey changedAfter(Set<Bytes> keys, @Unsigned long cas) {
+        return keys.stream()
+                .map(key -> new ChangedKey(key, KeyReads.knownChange(view.state(), key)))
+                .filter(key -> key.index() > cas)
+                .findFirst()
+                .orElse(null);
     }
 }

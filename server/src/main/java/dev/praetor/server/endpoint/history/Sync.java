@@ -32,6 +32,16 @@ record Sync(JournalReads reads, Proposals proposals, boolean keyList) implements
                 Sync::apply);
     }
 
+    /** Fails as {@link #call} would in the current state, but writes nothing and delays no other write. */
+    Reply<RpcResponse<Boolean>> check(SyncRequest request, Permissions permissions) {
+        return reads.read(true, view -> new KeySync(view, request, permissions, keyList).preview())
+                .then(plan -> {
+                    Command command = plan.command();
+                    Reply<Void> admitted = command == null ? Reply.done() : proposals.dryRun(command);
+                    return admitted.map(_ -> RpcResponse.written(command != null, plan.index()));
+                });
+    }
+
     private static Reply<RpcResponse<Boolean>> apply(Proposals proposals, WritePlan plan) {
         Command command = plan.command();
         return command == null

@@ -22,10 +22,16 @@ public final class ReportModule implements ServerModule {
         registry.method(ConfigReportMethods.APPLY, enabled, new ReportApply(context.proposals(), context.consensus()));
         registry.method(ConfigReportMethods.LIST, enabled, (request, permissions) -> {
             ListReports query = new ListReports(request.prefix(), request.isKey(), request.node(), request.serviceId());
+            // Selecting by name would tell whose report a redacted one is.
+            boolean redacted = request.redacted()
+                    && request.node().isEmpty()
+                    && request.serviceId().isEmpty();
             return context.watches()
                     .read(
                             Read.listing(query, IndexedReports::new)
-                                    .withAclFilter(permissions, AclFilters.CONFIG_REPORTS),
+                                    .withAclFilter(
+                                            permissions,
+                                            redacted ? AclFilters.REDACTED_CONFIG_REPORTS : AclFilters.CONFIG_REPORTS),
                             request.options());
         });
     }

@@ -37,6 +37,8 @@ class SyncTest {
     private final TestServer leader = cluster.start(0);
     private final TestServer follower = cluster.start(1);
 
+    private boolean ownKeys;
+
     SyncTest() {
         leader.advance(TestCluster.ELECTION.multipliedBy(2));
     }
@@ -78,7 +80,15 @@ class SyncTest {
         return follower.start(
                 KvMethods.SYNC,
                 new SyncRequest(
-                        "", Bytes.of("shop"), changes, cas != UNCHECKED, cas, false, message, TestServer.NO_TOKEN));
+                        "",
+                        Bytes.of("shop"),
+                        changes,
+                        cas != UNCHECKED,
+                        cas,
+                        ownKeys,
+                        false,
+                        message,
+                        TestServer.NO_TOKEN));
     }
 
     private void assertFails(long cas, List<SyncEntry> set, int status, String reason) {
@@ -167,5 +177,26 @@ class SyncTest {
         assertFails(UNCHECKED, set, 413, "10000 keys");
         write("set", "shop/0", "v", 0);
         assertThat(sync(UNCHECKED, "", set).value()).isTrue();
+    }
+
+    @Test
+    void withOwnKeysOnlyTheKeysInTheRequestConflict() {
+        ownKeys = true;
+        long planned = write("set", "shop/a", "1", 0);
+        long busy = write("set", "shop/a-busy", "1", 0);
+        write("set", "shop/gone", "1", 0);
+        long deleted = write("delete", "shop/gone", "", 0);
+
+        assertFails(planned, List.of(entry("shop/a-busy", "2")), 409, "changed at index " + busy);
+        assertFails(planned, List.of(entry("shop/gone", "2")), 409, "changed at index " + deleted);
+        assertThat(sync(planned, "", List.of(), "shop/a-busy").error()).contains("changed at index " + busy);
+        assertThat(sync(planned, "", List.of(entry("shop/a", "2"), entry("shop/b", "2")))
+                        .value())
+                .isTrue();
+
+        leader.advance(Duration.ofMinutes(20));
+        assertThat(leader.tombstones()).isZero();
+        assertFails(planned, List.of(entry("shop/gone", "2")), 409, "changed at index " + deleted);
+        assertThat(sync(planned, "", List.of(entry("shop/c", "2"))).value()).isTrue();
     }
 }

@@ -25,22 +25,29 @@ import dev.praetor.model.kv.SyncResponseCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.KvMethods;
+import dev.praetor.protocol.Method;
 
-/** {@code PUT /v1/praetor/sync}: writes and deletes keys under a prefix atomically. */
-record SyncEndpoint(Api api) implements Handler {
+/** {@code PUT /v1/praetor/sync}: writes and deletes keys under a prefix atomically. Also its dry run. */
+record SyncEndpoint(Api api, Method<SyncRequest, Boolean> method) implements Handler {
 
     /** Room for the largest sync in base64, with its JSON syntax. */
     private static final int MAX_BODY_BYTES = 12 << 20;
 
     static void register(Routes routes, Api api) {
-        routes.put(SyncRequest.PATH, "Write and delete many keys atomically")
+        register(routes, api, KvMethods.SYNC, SyncRequest.PATH, "Write and delete many keys atomically");
+        register(routes, api, KvMethods.CHECK_SYNC, SyncRequest.CHECK_PATH, "Check a sync without writing it");
+    }
+
+    private static void register(
+            Routes routes, Api api, Method<SyncRequest, Boolean> method, String path, String summary) {
+        routes.put(path, summary)
                 .requiredQuery("prefix=PREFIX")
-                .query(DATACENTER, "cas=INDEX reject-ttl message=TEXT")
+                .query(DATACENTER, "cas=INDEX own-keys reject-ttl message=TEXT")
                 .body(SyncChanges.class)
                 .returns(SyncResponse.class)
                 .bodyLimit(MAX_BODY_BYTES)
                 .onWorker()
-                .handler(new SyncEndpoint(api));
+                .handler(new SyncEndpoint(api, method));
     }
 
     @Override
@@ -58,11 +65,12 @@ record SyncEndpoint(Api api) implements Handler {
                 changes(request),
                 parameters.has("cas"),
                 HistoryParameters.cas(parameters),
+                parameters.has("own-keys"),
                 parameters.has("reject-ttl"),
                 parameters.text("message"),
                 WriteRequest.reportingIndex(common.token(request)));
         return api.praetorRouter()
-                .call(KvMethods.SYNC, sync, common.caller(request))
+                .call(method, sync, common.caller(request))
                 .map(written -> Responses.withIndex(
                         Response.json(JsonWriter.encode(
                                 new SyncResponse(written.writeIndex(), written.value()), SyncResponseCodec.INSTANCE)),
