@@ -34,6 +34,13 @@ public final class LineDiff {
         return result;
     }
 
+    /** Describes a result of {@link #full} without its text, such as {@code (2 lines added, 1 removed)}. */
+    public static String counts(List<String> lines) {
+        long added = lines.stream().filter(line -> line.startsWith("+")).count();
+        long removed = lines.stream().filter(line -> line.startsWith("-")).count();
+        return "(" + added + (added == 1 ? " line" : " lines") + " added, " + removed + " removed)";
+    }
+
     /** Returns every line, prefixed with {@code "- "}, {@code "+ "} or two spaces. */
     public static List<String> full(List<String> before, List<String> after) {
         // Entry i of row d is the position in "before" that is reached by removing i lines and adding d - i.

@@ -38,19 +38,19 @@ record Change(Map<String, @Nullable Object> fields) {
         if (isKey() && isErased()) {
             out.println("    (values erased)");
         } else {
-            printDiff("Before", "After", out);
+            printDiff("Before", "After", true, out);
         }
     }
 
-    /** Prints the write that undoes this change. */
-    void printUndo(PrintStream out) {
+    /** Prints the write that undoes this change. Without {@code withValues}, it only counts a key's lines. */
+    void printUndo(boolean withValues, PrintStream out) {
         String action = switch (text("Op")) {
             case "create" -> "delete";
             case "delete" -> "create";
             default -> "update";
         };
         out.println(action + " " + subject());
-        printDiff("After", "Before", out);
+        printDiff("After", "Before", withValues || !isKey(), out);
     }
 
     /**
@@ -71,14 +71,17 @@ record Change(Map<String, @Nullable Object> fields) {
                 || (fields.get("After") == null && !text("Op").equals("delete"));
     }
 
-    private void printDiff(String fromField, String toField, PrintStream out) {
+    private void printDiff(String fromField, String toField, boolean withText, PrintStream out) {
         Map<String, @Nullable Object> from = object(fromField);
         Map<String, @Nullable Object> to = object(toField);
         if (isKey()) {
             printField("flags", Fields.number(from, "Flags"), Fields.number(to, "Flags"), out);
             printField("session", quote(Fields.text(from, "Session")), quote(Fields.text(to, "Session")), out);
         }
-        LineDiff.withContext(lines(from), lines(to)).forEach(line -> out.println("    " + line));
+        List<String> shown = withText
+                ? LineDiff.withContext(lines(from), lines(to))
+                : List.of(LineDiff.counts(LineDiff.full(lines(from), lines(to))));
+        shown.forEach(line -> out.println("    " + line));
     }
 
     private static void printField(String name, String from, String to, PrintStream out) {

@@ -25,6 +25,8 @@ public final class RollbackCommand extends JournalCommand {
     private final Setting<Long> cas = flags.unsigned(
             "cas", "Fails if a selected object changed after this index. A run without -yes prints the value to use.");
     private final Setting<Boolean> yes = flags.bool("yes", "Applies the changes instead of only printing them.");
+    private final Setting<Boolean> showValues =
+            flags.bool("diff", "Prints the changed lines of keys, including any secrets, instead of their number.");
 
     /** The printed changes: their number, and the index of the state that they were computed on. */
     private record Plan(long changes, String index) {}
@@ -95,7 +97,7 @@ public final class RollbackCommand extends JournalCommand {
         while (true) {
             for (Change change : page.changes()) {
                 if (change.needsUndo()) {
-                    change.printUndo(terminal.out());
+                    change.printUndo(showValues.get(), terminal.out());
                     changes++;
                 }
             }

@@ -2,7 +2,6 @@ package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,19 +32,21 @@ record KeyChange(
         return sign + KeyFiles.show(key);
     }
 
-    /** Returns the changed lines of an update, without secrets. */
-    List<String> diff() {
-        return before == null || after == null ? List.of() : ValueDiff.lines(key, StoredKeys.valueOf(before), after);
+    Bytes oldValue() {
+        return before == null ? Bytes.EMPTY : StoredKeys.valueOf(before);
+    }
+
+    Bytes newValue() {
+        return after == null ? Bytes.EMPTY : after;
     }
 
     /** Returns the bytes that count against the limit of a sync. */
     long size() {
-        return (long) Bytes.of(key).length() + (after == null ? 0 : after.length());
+        return (long) Bytes.of(key).length() + newValue().length();
     }
 
     /** Like {@link #size}, for the write that undoes this change. */
     long undoSize() {
-        return (long) Bytes.of(key).length()
-                + (before == null ? 0 : StoredKeys.valueOf(before).length());
+        return (long) Bytes.of(key).length() + oldValue().length();
     }
 }

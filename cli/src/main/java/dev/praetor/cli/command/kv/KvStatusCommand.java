@@ -10,12 +10,18 @@ import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ReportFormat;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
+import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.report.InstanceReportCodec;
 import dev.praetor.model.wire.Codecs;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** {@code kv status}: lists the instances that follow a prefix, and whether they have applied its keys. */
 public final class KvStatusCommand implements Command {
@@ -23,6 +29,8 @@ public final class KvStatusCommand implements Command {
     private final FlagSet flags = new FlagSet();
     private final ReportFormat format = ReportFormat.of(flags);
     private final ScopedRequests requests = ScopedRequests.forNamespace(flags);
+    private final Setting<Boolean> unmasked =
+            flags.bool("unmasked", "Prints the stored values that a reason quotes, instead of ***.");
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
@@ -41,9 +49,17 @@ public final class KvStatusCommand implements Command {
                 return terminal.fail("The agent does not support config reports. They need Praetor 0.6.0 or later.");
             }
             List<InstanceReport> reports = response.decode(Codecs.list(InstanceReportCodec.INSTANCE));
-            boolean isEmpty = reports == null || reports.isEmpty();
-            if (!format.printJson(response.json(), terminal) && !isEmpty) {
-                terminal.out().println(ReportText.table(reports));
+            boolean isEmpty = reports.isEmpty();
+            MaskedReasons masked = new MaskedReasons(client, path -> requests.read(path, terminal), List.of());
+            Function<InstanceReport, String> reasons = unmasked.get() ? InstanceReport::reason : masked::of;
+            List<Object> json = new ArrayList<>();
+            for (Map<String, @Nullable Object> row : response.objects()) {
+                Map<String, @Nullable Object> fields = new LinkedHashMap<>(row);
+                fields.put("Reason", reasons.apply(reports.get(json.size())));
+                json.add(fields);
+            }
+            if (!format.printJson(json, terminal) && !isEmpty) {
+                terminal.out().println(ReportText.table(reports, reasons));
             }
             if (!AclFiltering.of(client, response).report(Listing.CONFIG_REPORTS, terminal)
                     && isEmpty

@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.AclFiltering.Listing;
@@ -15,14 +16,17 @@ import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.kv.BatchLimits;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.SyncRequest;
+import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /** {@code kv sync}: prints how the keys under a prefix differ from a directory, and applies that with {@code -yes}. */
 public final class KvSyncCommand implements Command {
 
     private static final int HAS_CHANGES = 2;
+    private static final Duration DEFAULT_OBSERVATION = Duration.ofSeconds(30);
 
     private final FlagSet flags = new FlagSet();
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
@@ -32,8 +36,9 @@ public final class KvSyncCommand implements Command {
             "cas",
             "Fails if a key under the prefix changed after this index. A run without -yes prints the value to use.");
     private final Setting<Boolean> prune = flags.bool("prune", "Deletes the keys under the prefix that have no file.");
-    private final Setting<Boolean> force =
-            flags.bool("force", "Allows -prune with an empty directory, or at the root of the KV store.");
+    private final Setting<Boolean> force = flags.bool(
+            "force",
+            "Allows -prune to delete most keys or those of an empty directory, or to run at the root of the KV store.");
     private final Setting<List<String>> exclude = flags.list(
             "exclude",
             "Pattern of files to skip, such as *.md or drafts/**. Their keys are not pruned. May be repeated.");
@@ -46,10 +51,18 @@ public final class KvSyncCommand implements Command {
     private final Setting<Duration> wait = flags.duration(
             "wait",
             Duration.ZERO,
-            "Waits this long for the healthy instances that follow the changed keys. Fails if one rejects the change,"
-                    + " turns critical or does not report.");
-    private final Setting<Boolean> rollback =
-            flags.bool("rollback", "Undoes the change if -wait fails, unless the prefix has been written to since.");
+            "Deadline for the reports of the healthy instances that follow the changed keys. Fails if one rejects the"
+                    + " values, turns critical or does not report.");
+    private final Setting<Duration> observe = flags.duration(
+            "observe",
+            Duration.ZERO,
+            "How long to watch health after the last report. The default is 30s or -wait, whichever is shorter.");
+    private final Setting<Long> minInstances = flags.integer(
+            "min-instances", 0, "Fails unless this many healthy instances accept the values. Requires -wait.");
+    private final Setting<Boolean> rollback = flags.bool(
+            "rollback", "Undoes the change if it makes -wait fail, unless one of its keys has been written to since.");
+    private final Setting<Boolean> diff =
+            flags.bool("diff", "Prints the changed lines and the instances' full reasons, including any secrets.");
     private final Setting<Boolean> detailedExitCode =
             flags.bool("detailed-exitcode", "Exits with 2 instead of 0 if there are changes.");
 
@@ -74,9 +87,8 @@ public final class KvSyncCommand implements Command {
 
     private int sync(ConsulClient client, String directory, String prefix, SyncOutput output, Terminal terminal)
             throws ClientException {
-        checkFlags();
+        checkFlags(prefix);
         SourceDirectory source = SourceDirectory.scan(directory, ExcludedNames.of(exclude.get()));
-        checkPrune(source, prefix);
         StoredKeys stored = read(client, prefix, terminal);
         SyncPlanner.Plan plan = new SyncPlanner(
                         source, stored, new SyncPlanner.Options(prune.get(), trim.get(), validate.get()))
@@ -86,84 +98,75 @@ public final class KvSyncCommand implements Command {
             throw new ClientException("-rollback could not undo this sync, because the old values exceed the limit of "
                     + BatchLimits.MAX_BYTES + " bytes");
         }
-        output.plan(stored, plan);
-        @Unsigned
-        long since = cas.isGiven() && Long.compareUnsigned(cas.get(), stored.index()) < 0 ? cas.get() : stored.index();
-        SyncWriter writer = new SyncWriter(client, requests, stored, changes, rollback.get());
-        int code = detailedExitCode.get() && !changes.isEmpty() ? HAS_CHANGES : 0;
-        if (!yes.get() || changes.isEmpty()) {
-            if (yes.get() && since != stored.index()) {
-                // Only the servers know whether a key was deleted.
-                var _ = writer.apply(since, "", terminal);
-            }
-            output.notApplied(changes.size(), since);
-            return code;
+        output.plan(stored, plan, diff.get());
+        if (!force.get()) {
+            PruneGuard.check(source, stored, changes);
         }
-        if (!wait.isGiven()) {
-            output.applied(changes.size(), writer.apply(since, message.get(), terminal));
-            return code;
+        SyncWriter writer = new SyncWriter(client, requests, stored, changes, cas.isGiven(), rollback.get());
+        SyncWait instances = new SyncWait(
+                new ReportWatcher(client, requests, prefix),
+                changes.isEmpty() ? SyncWait.following(source, prefix, prune.get()) : SyncWait.following(changes),
+                limits(),
+                diff.get() ? InstanceReport::reason : new MaskedReasons(client, requests::inDatacenter, changes)::of,
+                output);
+        if (!execute(writer, instances, output, terminal)) {
+            return 1;
         }
-        ReportWatcher watcher = new ReportWatcher(client, requests, prefix);
-        Rollout rollout = watcher.begin(changes, terminal);
-        @Unsigned long written = writer.apply(since, message.get(), terminal);
-        output.applied(changes.size(), written);
-        await(watcher, rollout, written, output);
-        output.instances(rollout.verdicts());
-        if (!rollout.hasFailed()) {
-            return code;
-        }
-        output.rolledBack(undo(writer, prefix, written));
-        return 1;
+        return detailedExitCode.get() && !changes.isEmpty() ? HAS_CHANGES : 0;
     }
 
-    /** A signal ends the process as usual, for example when a CI job is canceled, but first says what it leaves behind. */
-    private void await(ReportWatcher watcher, Rollout rollout, @Unsigned long written, SyncOutput output)
+    /** Checks or applies a plan. Returns false if it was rolled back. */
+    private boolean execute(SyncWriter writer, SyncWait instances, SyncOutput output, Terminal terminal)
             throws ClientException {
-        String interrupted =
-                "the wait was interrupted, and the change stays in place. " + undoAdvice(watcher.prefix(), written);
-        Thread notice = Thread.ofPlatform().name("sync-interrupted").unstarted(() -> {
-            output.failed(interrupted);
-            output.finish();
-        });
-        try {
-            Runtime.getRuntime().addShutdownHook(notice);
-            try {
-                watcher.await(rollout, written, wait.get());
-            } finally {
-                Runtime.getRuntime().removeShutdownHook(notice);
+        int changes = writer.changes().size();
+        @Unsigned long listed = writer.stored().index();
+        @Unsigned long since = cas.isGiven() && Long.compareUnsigned(cas.get(), listed) < 0 ? cas.get() : listed;
+        List<InstanceReport> before =
+                wait.isGiven() && changes > 0 ? instances.prepare(yes.get(), terminal) : List.of();
+        // Even without changes, only the servers know whether a key was deleted after -cas.
+        boolean needsServers = changes > 0 || since != listed;
+        if (!yes.get()) {
+            if (needsServers) {
+                writer.check(since, output::warn);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ClientException(interrupted);
+            output.notApplied(changes, since);
+            return true;
         }
+        @Unsigned long written = needsServers ? writer.apply(since, message.get(), terminal) : listed;
+        if (changes > 0) {
+            output.applied(changes, written);
+            return !wait.isGiven() || instances.follow(before, writer, written);
+        }
+        output.notApplied(0, since);
+        if (wait.isGiven()) {
+            instances.confirm(listed, terminal);
+        }
+        return true;
     }
 
-    private static String undoAdvice(String prefix, @Unsigned long written) {
-        return "To undo it, run: praetor rollback " + (prefix.isEmpty() ? "-all" : "-prefix=" + GoQuote.quote(prefix))
-                + " -to=" + (written - 1) + " -cas=" + written + " -yes";
+    private Rollout.Limits limits() {
+        Duration observation =
+                observe.isGiven() ? observe.get() : Collections.min(List.of(wait.get(), DEFAULT_OBSERVATION));
+        return new Rollout.Limits(wait.get(), observation, minInstances.get());
     }
 
-    /** Returns the index of the rollback, or throws if the change stays in place. */
-    private @Unsigned long undo(SyncWriter writer, String prefix, @Unsigned long written) throws ClientException {
-        if (!rollback.get()) {
-            throw new ClientException(
-                    "not every instance applied the change, which stays in place. " + undoAdvice(prefix, written));
-        }
-        try {
-            return writer.undo(written);
-        } catch (ClientException e) {
-            // After a conflict, the later write may be a fix.
-            throw new ClientException("the rollback failed: " + e.getMessage()
-                    + (e.status() == 409 ? "" : "\nThe change may still be in place. " + undoAdvice(prefix, written)));
-        }
-    }
-
-    private void checkFlags() throws ClientException {
+    private void checkFlags(String prefix) throws ClientException {
         if (wait.isGiven() && !wait.get().isPositive()) {
             throw new ClientException("-wait must be positive, such as -wait=1m");
         }
-        if (rollback.get() && !wait.isGiven()) {
-            throw new ClientException("-rollback requires -wait, such as -wait=1m");
+        requireWait("rollback", rollback.get());
+        requireWait("observe", observe.isGiven());
+        requireWait("min-instances", minInstances.isGiven());
+        if (observe.get().isNegative()) {
+            throw new ClientException(
+                    "invalid -observe " + GoDuration.format(observe.get()) + ": must not be negative");
+        }
+        if (minInstances.get() < 0) {
+            throw new ClientException("invalid -min-instances " + minInstances.get() + ": must not be negative");
+        }
+        if (prune.get() && !force.get() && prefix.isEmpty()) {
+            throw new ClientException(
+                    "-prune at the root would delete every key that has no file. Pass a prefix, or -force");
         }
         int length = Bytes.of(message.get()).length();
         if (length > SyncRequest.MAX_MESSAGE_BYTES) {
@@ -172,19 +175,9 @@ public final class KvSyncCommand implements Command {
         }
     }
 
-    private void checkPrune(SourceDirectory source, String prefix) throws ClientException {
-        if (!prune.get() || force.get()) {
-            return;
-        }
-        if (prefix.isEmpty()) {
-            throw new ClientException(
-                    "-prune at the root would delete every key that has no file. Pass a prefix, or -force");
-        }
-        if (source.files().isEmpty()) {
-            throw source.error(
-                    "",
-                    "there are no files to sync, so -prune would delete all keys under " + GoQuote.quote(prefix)
-                            + ". If that is intended, pass -force");
+    private void requireWait(String flag, boolean given) throws ClientException {
+        if (given && !wait.isGiven()) {
+            throw new ClientException("-" + flag + " requires -wait, such as -wait=1m");
         }
     }
 
@@ -221,8 +214,8 @@ public final class KvSyncCommand implements Command {
                   $ praetor kv sync -prune config/shop shop/
                   $ praetor kv sync -prune -yes -wait=1m -rollback config/shop shop/
 
-              The command prints the changes with secrets masked, and applies them only
-              with -yes. It fails if a key under the prefix changes in the meantime.
+              The command prints the changed keys without their values, and writes them
+              only with -yes. It fails if one of them changes in the meantime.
 
               "kv export -dir" creates such a directory from existing keys.\
             """);

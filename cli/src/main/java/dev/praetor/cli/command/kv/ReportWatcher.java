@@ -1,17 +1,14 @@
 package dev.praetor.cli.command.kv;
 
-import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.QueryPacing;
 import dev.praetor.cli.client.AclFiltering;
-import dev.praetor.cli.client.AclFiltering.Listing;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.OptionalRequest;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
-import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.report.InstanceReportCodec;
@@ -22,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 
 /** Reads the reports on a prefix for {@code kv sync -wait}. */
 record ReportWatcher(ConsulClient client, ScopedRequests requests, String prefix) {
@@ -34,55 +32,57 @@ record ReportWatcher(ConsulClient client, ScopedRequests requests, String prefix
     /** How long a response may take beyond the query's own wait. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
+    /** Every write to a busy key under the prefix ends a query. */
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(50);
+
     /** The result of one query. It has an error or reports. */
     private record Poll(
             List<InstanceReport> reports, @Unsigned long index, String error) {}
 
-    /** Finds the instances to wait for. Call it before the write, so that nothing is written if it fails. */
-    Rollout begin(List<KeyChange> changes, Terminal terminal) throws ClientException {
+    /** @param unsupported why the cluster has no reports, or empty */
+    record Reading(List<InstanceReport> reports, AclFiltering filtering, String unsupported) {}
+
+    Reading read() throws ClientException {
         AgentResponse response = client.get(target().with("consistent", ""));
-        if (response.status() == 404 || response.status() == 501) {
-            throw new ClientException("nothing was written: -wait needs instance reports, which "
-                    + (response.status() == 404
-                            ? "Consul and older Praetor releases lack"
-                            : "are not available: " + response.text().strip()));
-        }
-        Rollout rollout = new Rollout(
-                reports(response), changes.stream().map(KeyChange::key).toList());
-        AclFiltering filtering = AclFiltering.of(client, response);
-        if (filtering == AclFiltering.CERTAIN && rollout.isEmpty()) {
-            throw new ClientException(
-                    "nothing was written: ACLs hide the instances that -wait would wait for. The token"
-                            + " needs service:read on them, and key:read on the prefixes that they follow");
-        }
-        filtering.report(Listing.CONFIG_REPORTS, terminal);
-        return rollout;
+        return switch (response.status()) {
+            case 404 -> unsupported("Consul and older Praetor releases lack");
+            case 501 -> unsupported("are not available: " + response.text().strip());
+            default -> new Reading(reports(response), AclFiltering.of(client, response), "");
+        };
     }
 
-    /** Returns once the rollout is decided, at the latest soon after the limit. It retries all errors until then. */
-    void await(Rollout rollout, @Unsigned long written, Duration limit) throws InterruptedException {
+    private static Reading unsupported(String cause) {
+        return new Reading(List.of(), AclFiltering.NONE, "-wait needs instance reports, which " + cause);
+    }
+
+    /**
+     * Returns once a judgment is decided, and retries all errors until then.
+     *
+     * @param progress receives the elapsed time after each query that leaves it undecided
+     */
+    void await(Judgment judgment, Consumer<Duration> progress) throws InterruptedException {
         long start = System.nanoTime();
         QueryPacing pacing = new QueryPacing(BACKOFF);
-        while (!rollout.isDecided()) {
+        while (true) {
             long sent = System.nanoTime();
-            Poll poll = poll(pacing.index(), shorter(limit.minusNanos(sent - start), MAX_QUERY));
+            Poll poll = poll(pacing.index(), shorter(judgment.deadline().minusNanos(sent - start), MAX_QUERY));
             long now = System.nanoTime();
-            Duration remaining = limit.minusNanos(now - start);
-            rollout.update(poll.reports(), written);
-            if (rollout.isDecided()) {
+            Duration elapsed = Duration.ofNanos(now - start);
+            Duration delay;
+            if (poll.error().isEmpty()) {
+                judgment.update(poll.reports(), elapsed);
+                delay = shorter(
+                        pacing.responded(poll.index(), Duration.ofNanos(now - sent), MIN_INTERVAL),
+                        judgment.deadline().minus(elapsed));
+            } else {
+                judgment.unreadable(poll.error(), elapsed);
+                delay = pacing.failed(ThreadLocalRandom.current());
+            }
+            if (judgment.isDecided()) {
                 return;
             }
-            if (!remaining.isPositive()) {
-                rollout.giveUp(
-                        poll.error().isEmpty()
-                                ? "no report within " + GoDuration.format(limit)
-                                : "the reports could not be read: " + poll.error());
-                return;
-            }
-            Duration delay = poll.error().isEmpty()
-                    ? pacing.responded(poll.index(), Duration.ofNanos(now - sent), Duration.ZERO)
-                    : pacing.failed(ThreadLocalRandom.current());
-            Thread.sleep(shorter(delay, remaining));
+            progress.accept(elapsed);
+            Thread.sleep(delay);
         }
     }
 
@@ -105,7 +105,7 @@ record ReportWatcher(ConsulClient client, ScopedRequests requests, String prefix
     }
 
     private Target target() {
-        return requests.inDatacenter(ConfigReport.PATH).with("prefix", prefix);
+        return requests.inDatacenter(ConfigReport.PATH).with("prefix", prefix).with("redacted", "");
     }
 
     private static List<InstanceReport> reports(AgentResponse response) throws ClientException {

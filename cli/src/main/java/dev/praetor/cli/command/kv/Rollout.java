@@ -1,126 +1,245 @@
 package dev.praetor.cli.command.kv;
 
+import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
-import dev.praetor.model.wire.Unsigned;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from their reports how instances took a change. It waits for the instances that were not critical before the
- * write, and that followed a prefix of a changed key. An instance that starts later reads the new values anyway, and one
- * that was already critical says nothing about the change. Not thread-safe.
+ * Decides whether a change works, from the reports and health of the instances that follow it.
+ *
+ * <p><b>Problem.</b> An instance can accept a wrong database address and fail its next health check, so the last report
+ * proves too little. Meanwhile instances come and go, and some fail for reasons that undoing the change would not cure.
+ *
+ * <p><b>Phases.</b> A rollout <em>waits</em> until every healthy follower has reported, and then <em>observes</em> them
+ * for a fixed time. It judges the current followers, so an instance may leave or join in either phase. A service that
+ * has lost all its healthy followers returns it to waiting, so that their replacements are observed too.
+ *
+ * <p><b>Invariant.</b> Success needs a reading from the end of the observation in which no follower rejects, is silent
+ * or has turned critical. Only a failure that began with the write, as {@link Blame} decides, is a reason to undo it.
+ *
+ * <p>An instance that is being replaced often turns critical before it deregisters. One critical instance beside healthy
+ * ones therefore has until the end of the observation to leave. A second one fails the change at once.
+ *
+ * <p>Pure; not thread-safe.
  */
-final class Rollout {
+final class Rollout implements Judgment {
 
-    static final String CRITICAL = "critical";
-    static final String SILENT = "silent";
+    /**
+     * What a rollout requires.
+     *
+     * @param reports the deadline for reports
+     * @param observation how long to watch after the last report
+     * @param minInstances how many healthy instances must report
+     */
+    record Limits(Duration reports, Duration observation, long minInstances) {}
 
-    /** @param status that of a report, {@link #CRITICAL} or {@link #SILENT} */
-    record Verdict(String node, String serviceId, String status, String reason) {
+    /** @param isNew whether it began with the write */
+    record Failure(String message, boolean isNew) {}
 
-        boolean isFailure() {
-            return status.equals(ConfigReport.REJECTED) || status.equals(CRITICAL) || status.equals(SILENT);
+    private final Predicate<InstanceReport> selected;
+    private final Predicate<InstanceReport> hasSeen;
+    private final Limits limits;
+    private final Blame blame;
+    private final List<Follower> healthyBefore;
+    private final Set<Follower.Id> seenHealthy = new HashSet<>();
+    private final Set<Follower.Id> turnedCritical = new HashSet<>();
+    private final Map<Follower.Id, Verdict> verdicts = new LinkedHashMap<>();
+    private @Nullable Duration observedUntil;
+    private Duration now = Duration.ZERO;
+    private @Nullable Failure failure;
+    private boolean decided;
+
+    /**
+     * @param before the reports from before the write
+     * @param selected the reports to judge
+     * @param hasSeen whether a report concerns a version with the change in it
+     */
+    Rollout(
+            List<InstanceReport> before,
+            Predicate<InstanceReport> selected,
+            Predicate<InstanceReport> hasSeen,
+            Limits limits) {
+        this.selected = selected;
+        this.hasSeen = hasSeen;
+        this.limits = limits;
+        Map<Follower.Id, Follower> followers = Follower.group(before, selected);
+        blame = new Blame(followers);
+        healthyBefore = healthy(followers.values());
+        for (Follower follower : healthyBefore) {
+            seenHealthy.add(follower.id());
+            verdicts.put(follower.id(), Verdict.of(follower.id(), Verdict.PENDING, ""));
         }
     }
 
-    private record Instance(String node, String serviceId) {}
+    private static List<Follower> healthy(Collection<Follower> followers) {
+        return followers.stream()
+                .filter(follower -> !follower.isHidden() && !follower.isCritical())
+                .toList();
+    }
 
-    private record Followed(Instance instance, String prefix) {
-
-        static Followed of(InstanceReport report) {
-            return new Followed(new Instance(report.node(), report.serviceId()), report.prefix());
+    @Override
+    public void update(List<InstanceReport> reports, Duration elapsed) {
+        now = elapsed;
+        Map<Follower.Id, Follower> current = Follower.group(reports, selected);
+        seenHealthy.retainAll(current.keySet());
+        turnedCritical.retainAll(current.keySet());
+        verdicts.replaceAll((id, verdict) -> verdict.isAccepted() ? verdict : Verdict.of(id, Verdict.LEFT, ""));
+        current.values().forEach(this::judge);
+        if (!decided) {
+            advance(current.values());
         }
     }
 
-    private final Map<Instance, List<String>> prefixes = new LinkedHashMap<>();
-    private final Map<Instance, Verdict> verdicts = new LinkedHashMap<>();
+    private void judge(Follower follower) {
+        Follower.Id id = follower.id();
+        if (!follower.isCritical() && !blame.wasCritical(id)) {
+            seenHealthy.add(id);
+        } else if (seenHealthy.contains(id)) {
+            turnedCritical.add(id);
+        }
+        Verdict verdict = follower.state(hasSeen);
+        for (InstanceReport report : follower.reports()) {
+            if (hasSeen.test(report) && report.isRejected()) {
+                String excuse = blame.excuse(follower, report);
+                verdict = Verdict.of(report, excuse);
+                if (excuse.isEmpty()) {
+                    verdicts.put(id, verdict);
+                    decide(new Failure("an instance rejects the values", true));
+                    return;
+                }
+            }
+        }
+        if (verdict.isAccepted()) {
+            blame.accepted(follower);
+        }
+        if (turnedCritical.contains(id)) {
+            verdicts.put(id, Verdict.of(id, Verdict.CRITICAL, "a health check started to fail"));
+        } else if (verdict.is(Verdict.CRITICAL)) {
+            // It was already critical or is still starting, which says nothing about the change.
+            verdicts.remove(id);
+        } else {
+            verdicts.put(id, verdict);
+        }
+    }
 
-    /** @param before the reports from before the write */
-    Rollout(List<InstanceReport> before, Collection<String> changedKeys) {
-        NavigableSet<String> keys = new TreeSet<>(changedKeys);
-        for (InstanceReport report : before) {
-            String first = keys.ceiling(report.prefix());
-            if (first != null
-                    && first.startsWith(report.prefix())
-                    && !report.health().equals(CRITICAL)) {
-                prefixes.computeIfAbsent(Followed.of(report).instance(), _ -> new ArrayList<>())
-                        .add(report.prefix());
+    private void advance(Collection<Follower> current) {
+        Failure shortage = shortage(healthy(current));
+        boolean complete = shortage == null
+                && current.stream()
+                        .allMatch(follower -> follower.outstanding(hasSeen).isEmpty());
+        boolean overdue = hasReached(limits.reports());
+        if (shortage != null && !overdue) {
+            observedUntil = null;
+        } else if (complete && observedUntil == null) {
+            observedUntil = verdicts.isEmpty() ? now : now.plus(limits.observation());
+        }
+        boolean ended = (observedUntil == null || hasReached(observedUntil)) && (complete || overdue);
+        if (turnedCritical.size() > 1 || (!turnedCritical.isEmpty() && (ended || shortage != null))) {
+            decide(new Failure("a health check started to fail", true));
+        } else if (ended) {
+            conclude(current, shortage);
+        }
+    }
+
+    private @Nullable Failure shortage(List<Follower> healthy) {
+        Set<String> services = healthy.stream().map(Follower::service).collect(Collectors.toSet());
+        for (Follower earlier : healthyBefore) {
+            if (!services.contains(earlier.service())) {
+                return new Failure(
+                        "service " + GoQuote.quote(earlier.service()) + " has lost all its healthy instances", true);
+            }
+        }
+        return healthy.size() >= limits.minInstances()
+                ? null
+                : new Failure(
+                        "found " + KeyFiles.count(healthy.size(), "healthy instance") + ", but -min-instances is "
+                                + limits.minInstances(),
+                        healthyBefore.size() >= limits.minInstances());
+    }
+
+    private void conclude(Collection<Follower> current, @Nullable Failure shortage) {
+        decide(shortage);
+        if (count(ConfigReport.REJECTED) > 0) {
+            decide(new Failure("an instance rejects the stored values", false));
+        }
+        for (Follower follower : current) {
+            for (InstanceReport report : follower.outstanding(hasSeen)) {
+                verdicts.put(
+                        follower.id(),
+                        Verdict.of(
+                                follower.id(),
+                                Verdict.SILENT,
+                                "no report within " + GoDuration.format(limits.reports())));
+                decide(new Failure("an instance did not report", !blame.wasStuck(follower.id(), report)));
             }
         }
     }
 
-    boolean isEmpty() {
-        return prefixes.isEmpty();
-    }
-
-    /** Takes the current reports. An instance that deregisters after it applied the change keeps that verdict. */
-    void update(List<InstanceReport> reports, @Unsigned long written) {
-        Map<Followed, InstanceReport> current = new LinkedHashMap<>();
-        reports.forEach(report -> current.put(Followed.of(report), report));
-        prefixes.forEach((instance, followed) -> {
-            Verdict verdict = judge(instance, followed, current, written);
-            if (verdict != null) {
-                verdicts.put(instance, verdict);
-            }
-        });
-    }
-
-    private static @Nullable Verdict judge(
-            Instance instance, List<String> followed, Map<Followed, InstanceReport> current, @Unsigned long written) {
-        boolean complete = true;
-        boolean critical = false;
-        InstanceReport worst = null;
-        for (String prefix : followed) {
-            InstanceReport report = current.get(new Followed(instance, prefix));
-            critical |= report != null && report.health().equals(CRITICAL);
-            if (report == null || !report.covers(written)) {
-                complete = false;
-            } else if (report.isRejected()) {
-                return verdict(instance, report.status(), report.reason());
-            } else if (worst == null || report.status().equals(ConfigReport.RESTART_NEEDED)) {
-                worst = report;
-            }
+    /** Keeps the first failure, except that a new one takes precedence. */
+    private void decide(@Nullable Failure found) {
+        decided = true;
+        if (failure == null || (found != null && found.isNew() && !failure.isNew())) {
+            failure = found;
         }
-        if (critical) {
-            return verdict(instance, CRITICAL, "a health check started to fail");
+    }
+
+    /** An observation may use the time that the wait has left, so that an election at its end undoes nothing. */
+    @Override
+    public void unreadable(String error, Duration elapsed) {
+        now = elapsed;
+        if (hasReached(
+                observedUntil == null ? limits.reports() : limits.reports().plus(limits.observation()))) {
+            String message = "the reports could not be read: " + error;
+            verdicts.replaceAll(
+                    (id, verdict) -> verdict.is(Verdict.PENDING) ? Verdict.of(id, Verdict.SILENT, message) : verdict);
+            decide(new Failure(message, true));
         }
-        return complete && worst != null ? verdict(instance, worst.status(), worst.reason()) : null;
     }
 
-    private static Verdict verdict(Instance instance, String status, String reason) {
-        return new Verdict(instance.node(), instance.serviceId(), status, reason);
+    private boolean hasReached(Duration time) {
+        return now.compareTo(time) >= 0;
     }
 
-    boolean hasFailed() {
-        return verdicts.values().stream().anyMatch(Verdict::isFailure);
+    @Override
+    public boolean isDecided() {
+        return decided;
     }
 
-    /** Whether one instance has failed, or all have taken the change. */
-    boolean isDecided() {
-        return hasFailed() || verdicts.size() == prefixes.size();
+    @Override
+    public Duration deadline() {
+        return observedUntil == null || hasReached(observedUntil) ? limits.reports() : observedUntil;
     }
 
-    /** Counts the instances without a verdict as silent. */
-    void giveUp(String reason) {
-        prefixes.keySet().forEach(instance -> verdicts.putIfAbsent(instance, verdict(instance, SILENT, reason)));
+    boolean isObserving() {
+        return observedUntil != null && !hasReached(observedUntil);
     }
 
-    /** Returns the verdicts so far, in the order of the reports. */
+    int count(String status) {
+        return (int)
+                verdicts.values().stream().filter(verdict -> verdict.is(status)).count();
+    }
+
+    /** Returns null unless the rollout has failed. */
+    @Nullable
+    Failure failure() {
+        return failure;
+    }
+
+    /** Returns the verdicts so far, without the instances that still have time to report. */
     List<Verdict> verdicts() {
-        List<Verdict> known = new ArrayList<>();
-        for (Instance instance : prefixes.keySet()) {
-            Verdict verdict = verdicts.get(instance);
-            if (verdict != null) {
-                known.add(verdict);
-            }
-        }
-        return known;
+        return verdicts.values().stream()
+                .filter(verdict -> !verdict.is(Verdict.PENDING))
+                .toList();
     }
 }

@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -38,7 +38,7 @@ final class SourceDirectory {
     private final Path given;
     private final Path root;
     private final ExcludedNames excluded;
-    private final SortedMap<String, File> files = new TreeMap<>();
+    private final NavigableMap<String, File> files = new TreeMap<>();
     private final Set<String> folders = new HashSet<>();
     private final Set<Path> ancestors = new HashSet<>();
 
@@ -138,6 +138,20 @@ final class SourceDirectory {
     /** Returns the files, sorted by name. */
     Collection<File> files() {
         return files.values();
+    }
+
+    boolean hasFileStartingWith(String start) {
+        String first = files.ceilingKey(start);
+        return first != null && first.startsWith(start);
+    }
+
+    /** Returns the innermost existing directory on the path to a name. */
+    String nearestFolder(String name) {
+        int slash = name.lastIndexOf('/');
+        while (!folders.contains(name.substring(0, slash + 1))) {
+            slash = name.lastIndexOf('/', slash - 1);
+        }
+        return name.substring(0, slash + 1);
     }
 
     byte[] read(File file) throws ClientException {

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Compares a directory with the stored keys. It keeps only the changed files in memory and stops at the limits of a
@@ -23,8 +25,13 @@ final class SyncPlanner {
 
     record Options(boolean prune, boolean trim, boolean validate) {}
 
-    /** @param changes sorted by key */
-    record Plan(List<KeyChange> changes, List<String> warnings) {}
+    /**
+     * The differences between the directory and the keys.
+     *
+     * @param changes sorted by key
+     * @param unchecked the keys that get a value whose syntax was not checked
+     */
+    record Plan(List<KeyChange> changes, Set<String> unchecked, List<String> warnings) {}
 
     private final SourceDirectory source;
     private final StoredKeys stored;
@@ -32,6 +39,7 @@ final class SyncPlanner {
     private final List<KeyChange> changes = new ArrayList<>();
     private final List<String> syntaxErrors = new ArrayList<>();
     private final FileWarnings warnings = new FileWarnings();
+    private final Set<String> unchecked = new TreeSet<>();
     private long bytes;
 
     SyncPlanner(SourceDirectory source, StoredKeys stored, Options options) {
@@ -53,7 +61,7 @@ final class SyncPlanner {
             }
         }
         changes.sort(Comparator.comparing(KeyChange::key));
-        return new Plan(changes, warnings.messages());
+        return new Plan(changes, unchecked, warnings.messages());
     }
 
     /** A folder with a value cannot be a file, so it stays, like every other such key. */
@@ -76,6 +84,9 @@ final class SyncPlanner {
         }
         add(new KeyChange(stored.prefix() + name, before, value));
         warnings.check(name, source.show(name), value);
+        if (!options.validate() || Syntax.of(name) == null) {
+            unchecked.add(stored.prefix() + name);
+        }
         SyntaxError error = options.validate() ? Syntax.check(name, value.array()) : null;
         if (error != null) {
             syntaxErrors.add(source.show(name) + ": " + error.message());

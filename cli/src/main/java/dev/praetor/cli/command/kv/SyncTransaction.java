@@ -19,11 +19,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Applies a sync with {@code /v1/txn}, for Consul and for releases without the sync endpoint. A transaction has no
- * condition on a prefix. So this compares the prefix's index just before the write, and the transaction checks the
- * changed keys and as many others as fit.
+ * Applies a sync with {@code /v1/txn}, for Consul and for releases without the sync endpoint. Each operation is a
+ * check-and-set. A transaction has no condition on a prefix, so for {@code wholePrefix} this compares the prefix's index
+ * just before the write, and the transaction checks as many other keys as fit.
  */
-record SyncTransaction(ConsulClient client, ScopedRequests requests, StoredKeys stored, List<KeyChange> changes) {
+record SyncTransaction(
+        ConsulClient client, ScopedRequests requests, StoredKeys stored, List<KeyChange> changes, boolean wholePrefix) {
 
     /** Consul's limit. Before 1.14 it was {@link #MAX_WITH_CHECKS}. */
     private static final int MAX_OPERATIONS = 128;
@@ -33,17 +34,21 @@ record SyncTransaction(ConsulClient client, ScopedRequests requests, StoredKeys 
     private static final String CAUSE =
             "the cluster runs Consul or an older Praetor, so the change must fit into one transaction";
 
-    /** Returns the prefix's index after the write. */
-    @Unsigned
-    long apply(@Unsigned long cas) throws ClientException {
+    void requireFewEnough() throws ClientException {
         if (changes.size() > MAX_OPERATIONS) {
             throw new ClientException(CAUSE + " of " + MAX_OPERATIONS + " keys, but it has " + changes.size());
         }
+    }
+
+    /** Returns the prefix's index after the write. */
+    @Unsigned
+    long apply(@Unsigned long cas) throws ClientException {
+        requireFewEnough();
         AgentResponse listing = listPrefix();
         @Unsigned long index = StoredKeys.indexOf(listing);
         // For a prefix without keys, Consul returns the index of the whole store, which any write raises.
         boolean stillEmpty = listing.status() == 404 && stored.entries().isEmpty() && cas == stored.index();
-        if (!stillEmpty && Long.compareUnsigned(index, cas) > 0) {
+        if (wholePrefix && !stillEmpty && Long.compareUnsigned(index, cas) > 0) {
             throw new ClientException(
                     "nothing was written: the prefix changed at index " + index + ", after cas index " + cas);
         }
@@ -89,7 +94,10 @@ record SyncTransaction(ConsulClient client, ScopedRequests requests, StoredKeys 
         Set<String> changed = changes.stream().map(KeyChange::key).collect(Collectors.toSet());
         stored.entries().forEach((name, entry) -> {
             String key = stored.prefix() + name;
-            if (operations.size() < MAX_WITH_CHECKS && !changed.contains(key) && KeyFiles.whyNoFile(name) == null) {
+            if (wholePrefix
+                    && operations.size() < MAX_WITH_CHECKS
+                    && !changed.contains(key)
+                    && KeyFiles.whyNoFile(name) == null) {
                 operations.add(Map.of(
                         "KV", operation("check-index", key, entry.raftIndex().modifyIndex())));
             }

@@ -20,24 +20,49 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * Applies or undoes the plan of a sync, each in one write.
+ * Checks, applies or undoes the plan of a sync, each in one request.
  *
+ * @param wholePrefix whether a write to any key under the prefix conflicts with the plan, and not only one to its keys
  * @param undoable whether to reject a change to a key with a TTL, because {@link #undo} would make it permanent
  */
 record SyncWriter(
-        ConsulClient client, ScopedRequests requests, StoredKeys stored, List<KeyChange> changes, boolean undoable) {
+        ConsulClient client,
+        ScopedRequests requests,
+        StoredKeys stored,
+        List<KeyChange> changes,
+        boolean wholePrefix,
+        boolean undoable) {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
-    /**
-     * Applies the changes unless a key under the prefix changed after an index.
-     *
-     * @return the index of the write
-     */
-    @Unsigned
-    long apply(@Unsigned long cas, String message, Terminal terminal) throws ClientException {
+    /** The default of {@code limits.kv_max_value_size}. */
+    private static final int USUAL_VALUE_LIMIT = 512 << 10;
+
+    /** Throws the error that {@link #apply} would, without writing. Warns of the checks that the cluster cannot make. */
+    void check(@Unsigned long cas, Consumer<String> warn) throws ClientException {
+        AgentResponse response = send(SyncRequest.CHECK_PATH, body(), cas, wholePrefix, "");
+        if (isSupported(response)) {
+            response.requireSuccess();
+            return;
+        }
+        if (probeMissing(SyncRequest.PATH).isPresent()) {
+            transaction().requireFewEnough();
+        }
+        warn.accept(
+                "the cluster runs Consul or an older Praetor, so only the write checks its permissions and limits.");
+        for (KeyChange change : changes) {
+            if (change.newValue().length() > USUAL_VALUE_LIMIT) {
+                warn.accept(KeyFiles.show(change.key()) + " has "
+                        + change.newValue().length() + " bytes, and the default limit is " + USUAL_VALUE_LIMIT
+                        + " (limits.kv_max_value_size).");
+            }
+        }
+    }
+
+    private SyncChanges body() {
         List<SyncEntry> set = new ArrayList<>();
         List<Bytes> delete = new ArrayList<>();
         for (KeyChange change : changes) {
@@ -47,12 +72,30 @@ record SyncWriter(
                 set.add(new SyncEntry(Bytes.of(change.key()), change.after(), 0));
             }
         }
-        AgentResponse response = send(new SyncChanges(set, delete), cas, message);
-        // The agent lacks the endpoint, or its servers lack the method.
-        if (response.status() != 404 && response.status() != 501) {
+        return new SyncChanges(set, delete);
+    }
+
+    /** Returns false if the agent lacks the endpoint, or its servers lack the method. */
+    private static boolean isSupported(AgentResponse response) {
+        return response.status() != 404 && response.status() != 501;
+    }
+
+    private SyncTransaction transaction() {
+        return new SyncTransaction(client, requests, stored, changes, wholePrefix);
+    }
+
+    /**
+     * Applies the changes unless a conflicting write came after an index.
+     *
+     * @return the index of the write
+     */
+    @Unsigned
+    long apply(@Unsigned long cas, String message, Terminal terminal) throws ClientException {
+        AgentResponse response = write(body(), cas, wholePrefix, message);
+        if (isSupported(response)) {
             return indexOf(response);
         }
-        @Unsigned long index = new SyncTransaction(client, requests, stored, changes).apply(cas);
+        @Unsigned long index = transaction().apply(cas);
         if (!message.isEmpty() && !changes.isEmpty()) {
             terminal.error()
                     .println("Warning: the cluster runs Consul or an older Praetor, so -message is not stored.");
@@ -61,7 +104,7 @@ record SyncWriter(
     }
 
     /**
-     * Restores the values from before {@link #apply}, unless a key under the prefix has changed since. It sends them
+     * Restores the values from before {@link #apply}, unless one of those keys has changed since. It sends them
      * itself instead of using {@code rollback}, so that it also works for keys without history.
      *
      * @return the index of the write
@@ -78,14 +121,27 @@ record SyncWriter(
                 set.add(new SyncEntry(before.key(), before.value(), before.flags()));
             }
         }
-        return indexOf(send(new SyncChanges(set, delete), applied, "Undo the sync at index " + applied));
+        return indexOf(write(new SyncChanges(set, delete), applied, false, "Undo the sync at index " + applied));
     }
 
-    private AgentResponse send(SyncChanges body, @Unsigned long cas, String message) throws ClientException {
-        Target target = requests.inDatacenter(SyncRequest.PATH)
+    private AgentResponse write(SyncChanges body, @Unsigned long cas, boolean anyKey, String message)
+            throws ClientException {
+        try {
+            return send(SyncRequest.PATH, body, cas, anyKey, message);
+        } catch (ClientException noResponse) {
+            throw unknownOutcome(noResponse);
+        }
+    }
+
+    private AgentResponse send(String path, SyncChanges body, @Unsigned long cas, boolean anyKey, String message)
+            throws ClientException {
+        Target target = requests.inDatacenter(path)
                 .with("prefix", stored.prefix())
                 .with("cas", Long.toUnsignedString(cas))
                 .withIfSet("message", message);
+        if (!anyKey) {
+            target.with("own-keys", "");
+        }
         if (undoable) {
             target.with("reject-ttl", "");
         }
@@ -93,10 +149,14 @@ record SyncWriter(
             return client.put(target, JsonWriter.encode(body, SyncChangesCodec.INSTANCE));
         } catch (ClientException noResponse) {
             // Consul may close the connection instead of reading a large body for a route that it lacks.
-            return OptionalRequest.send(PROBE_TIMEOUT, () -> Optional.of(client.get(new Target(SyncRequest.PATH))))
-                    .filter(probe -> probe.status() == 404)
-                    .orElseThrow(() -> unknownOutcome(noResponse));
+            return probeMissing(path).orElseThrow(() -> noResponse);
         }
+    }
+
+    /** Returns the agent's 404 if it lacks a route. */
+    private Optional<AgentResponse> probeMissing(String path) {
+        return OptionalRequest.send(PROBE_TIMEOUT, () -> Optional.of(client.get(new Target(path))))
+                .filter(probe -> probe.status() == 404);
     }
 
     private static @Unsigned long indexOf(AgentResponse response) throws ClientException {

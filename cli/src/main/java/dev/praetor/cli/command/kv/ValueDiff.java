@@ -3,7 +3,6 @@ package dev.praetor.cli.command.kv;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.LineDiff;
-import dev.praetor.state.search.SecretValues;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,23 +14,24 @@ final class ValueDiff {
 
     private ValueDiff() {}
 
-    /** Returns the removed and added lines, and notes in parentheses for changes that those do not show. */
-    static List<String> lines(String key, Bytes before, Bytes after) {
+    /** Returns the removed and added lines or only their number, and notes for changes that lines do not show. */
+    static List<String> lines(Bytes before, Bytes after, boolean withText) {
         String from = text(before);
         String to = text(after);
         if (from == null || to == null) {
             return List.of("(not UTF-8 text: " + before.length() + " -> " + after.length() + " bytes)");
         }
-        String maskedFrom = SecretValues.mask(key, from);
-        String maskedTo = SecretValues.mask(key, to);
+        List<String> changed = LineDiff.full(split(from), split(to)).stream()
+                .filter(line -> !line.startsWith(" "))
+                .toList();
         List<String> lines = new ArrayList<>();
-        for (String line : LineDiff.full(split(maskedFrom), split(maskedTo))) {
-            if (!line.startsWith(" ")) {
-                lines.add(escape(line));
-            }
+        if (withText) {
+            changed.forEach(line -> lines.add(escape(line)));
+        } else if (!changed.isEmpty()) {
+            lines.add(LineDiff.counts(changed));
         }
-        if (!(maskedFrom.equals(from) && maskedTo.equals(to)) && !split(from).equals(split(to))) {
-            lines.add(lines.isEmpty() ? "(a masked value changes)" : "(masked values may also change)");
+        if (from.isEmpty() || to.isEmpty()) {
+            return lines;
         }
         note(lines, from.startsWith(BYTE_ORDER_MARK), to.startsWith(BYTE_ORDER_MARK), "a byte order mark");
         note(lines, from.contains("\r\n"), to.contains("\r\n"), "CRLF line endings");
@@ -39,7 +39,7 @@ final class ValueDiff {
         return lines.isEmpty() ? List.of("(only line endings change)") : lines;
     }
 
-    /** Returns null for binary data. That includes UTF-16, in which the masking would not recognize a secret. */
+    /** Returns null for binary data, which includes UTF-16. */
     static @Nullable String text(Bytes value) {
         String text = value.utf8();
         return text.indexOf('\0') < 0 && Bytes.of(text).equals(value) ? text : null;

@@ -1,0 +1,63 @@
+package dev.praetor.cli.command.kv;
+
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.OptionalRequest;
+import dev.praetor.cli.client.Target;
+import dev.praetor.model.report.InstanceReport;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Returns the reasons of reports without the values that their instances had read. Not thread-safe. */
+final class MaskedReasons {
+
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
+    /** @param at an index in the history, or empty for the current keys */
+    private record Version(String prefix, String at) {}
+
+    private final ConsulClient client;
+    private final Function<String, Target> target;
+    private final List<KeyChange> changes;
+    private final Map<Version, Optional<ValueMask>> masks = new HashMap<>();
+
+    /**
+     * @param target returns the request for a path
+     * @param changes their old and new values are masked too
+     */
+    MaskedReasons(ConsulClient client, Function<String, Target> target, List<KeyChange> changes) {
+        this.client = client;
+        this.target = target;
+        this.changes = changes;
+    }
+
+    /** Masks the whole reason if the values cannot be read. */
+    String of(InstanceReport report) {
+        if (report.reason().isEmpty()) {
+            return "";
+        }
+        Version version = new Version(report.prefix(), report.pending() ? Long.toUnsignedString(report.index()) : "");
+        return masks.computeIfAbsent(version, _ -> OptionalRequest.send(READ_TIMEOUT, () -> read(version)))
+                .map(mask -> mask.apply(report.reason()))
+                .orElse(ValueMask.MASK);
+    }
+
+    private Optional<ValueMask> read(Version version) throws ClientException {
+        StoredKeys stored = StoredKeys.read(
+                client, version.prefix(), key -> target.apply("/v1/kv/" + key).withIfSet("at", version.at()));
+        if (stored.isIncomplete()) {
+            return Optional.empty();
+        }
+        ValueMask mask = new ValueMask();
+        stored.entries().values().forEach(entry -> mask.add(entry.key().utf8(), StoredKeys.valueOf(entry)));
+        for (KeyChange change : changes) {
+            mask.add(change.key(), change.oldValue());
+            mask.add(change.key(), change.newValue());
+        }
+        return Optional.of(mask);
+    }
+}

@@ -1,0 +1,176 @@
+package dev.praetor.cli.command.kv;
+
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.cli.client.AclFiltering;
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.report.InstanceReport;
+import dev.praetor.model.wire.Unsigned;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of {@code kv sync -wait}: finds the followers, has a {@link Rollout} judge them, and undoes a failed change.
+ *
+ * @param selected the reports that concern the sync
+ * @param reasons returns a report's reason as it may be printed
+ */
+record SyncWait(
+        ReportWatcher watcher,
+        Predicate<InstanceReport> selected,
+        Rollout.Limits limits,
+        Function<InstanceReport, String> reasons,
+        SyncOutput output) {
+
+    /** Lets the instances report on a rollback even if the observation is shorter. */
+    private static final Duration MIN_RECOVERY = Duration.ofSeconds(5);
+
+    /** Selects the reports that cover a changed key. */
+    static Predicate<InstanceReport> following(List<KeyChange> changes) {
+        NavigableSet<String> keys = new TreeSet<>();
+        changes.forEach(change -> keys.add(change.key()));
+        return report -> {
+            String first = keys.ceiling(report.prefix());
+            return first != null && report.follows(first);
+        };
+    }
+
+    /** Selects the reports that cover a key that an earlier run with the same files may have changed. */
+    static Predicate<InstanceReport> following(SourceDirectory source, String prefix, boolean prune) {
+        return report -> {
+            if (prefix.startsWith(report.prefix())) {
+                return true;
+            }
+            String name = report.prefix().substring(prefix.length());
+            return source.hasFileStartingWith(name) || (prune && source.lacks(name));
+        };
+    }
+
+    /**
+     * Returns the reports before a write, or throws if the write could not be judged.
+     *
+     * @param writes false for a plan, whose token need not see the instances
+     */
+    List<InstanceReport> prepare(boolean writes, Terminal terminal) throws ClientException {
+        ReportWatcher.Reading reading = watcher.read();
+        if (!reading.unsupported().isEmpty()) {
+            throw new ClientException("nothing was written: " + reading.unsupported());
+        }
+        // Critical instances count, because the change may be their fix.
+        int visible = Follower.group(reading.reports(), selected.and(report -> !report.isRedacted()))
+                .size();
+        if (writes && visible == 0 && reading.filtering() == AclFiltering.CERTAIN) {
+            throw new ClientException(
+                    "nothing was written: ACLs hide the instances that -wait would wait for. The token"
+                            + " needs service:read on them, and key:read on the prefixes that they follow");
+        }
+        boolean filtered = reading.filtering().report(AclFiltering.Listing.CONFIG_REPORTS, terminal);
+        if (visible < limits.minInstances() && (writes || !filtered)) {
+            throw new ClientException("nothing was written: found " + KeyFiles.count(visible, "instance")
+                    + " following the changed keys, but -min-instances is " + limits.minInstances()
+                    + ". Start the instances, or lower it for this run");
+        }
+        return reading.reports();
+    }
+
+    /** Judges the values that were already stored at an index, perhaps by a job that died during its wait. */
+    void confirm(@Unsigned long index, Terminal terminal) throws ClientException {
+        ReportWatcher.Reading reading = watcher.read();
+        if (!reading.unsupported().isEmpty()) {
+            if (limits.minInstances() > 0) {
+                throw new ClientException(reading.unsupported());
+            }
+            output.warn(reading.unsupported());
+            return;
+        }
+        reading.filtering().report(AclFiltering.Listing.CONFIG_REPORTS, terminal);
+        // With nothing to undo, it does not matter when a rejection began, so any of them ends the wait.
+        List<InstanceReport> before = reading.reports().stream()
+                .filter(report -> !report.isRejected())
+                .toList();
+        Rollout rollout = new Rollout(before, selected, report -> !report.pending() || report.covers(index), limits);
+        Rollout.Failure failure = judge(rollout, "the wait was interrupted");
+        if (failure != null) {
+            throw new ClientException(failure.message()
+                    + ". This run wrote nothing, so it has nothing to undo. Find the last change with"
+                    + " \"praetor history\"");
+        }
+    }
+
+    /** Returns true if a write works and false if it was undone. Throws if it fails and stays in place. */
+    boolean follow(List<InstanceReport> before, SyncWriter writer, @Unsigned long written) throws ClientException {
+        Rollout rollout = new Rollout(before, selected, report -> report.covers(written), limits);
+        Rollout.Failure failure =
+                judge(rollout, "the wait was interrupted, and the change stays in place. " + undoAdvice(written));
+        if (failure == null) {
+            return true;
+        }
+        if (!failure.isNew()) {
+            throw new ClientException(
+                    failure.message() + ". That did not begin with this change, which stays in place");
+        }
+        if (!writer.undoable()) {
+            throw new ClientException(failure.message() + ", and the change stays in place. " + undoAdvice(written));
+        }
+        output.failed(failure.message());
+        @Unsigned long undone = undo(writer, written);
+        output.rolledBack(undone);
+        Duration limit = Collections.max(
+                List.of(limits.observation(), Collections.min(List.of(limits.reports(), MIN_RECOVERY))));
+        Recovery recovery = new Recovery(before, selected, report -> report.covers(undone), limit);
+        await(recovery, _ -> {}, "the change was rolled back, but the wait for the instances was interrupted");
+        output.recovered(recovery.states(), reasons);
+        return false;
+    }
+
+    private Rollout.@Nullable Failure judge(Rollout rollout, String interrupted) throws ClientException {
+        await(rollout, elapsed -> output.progress(rollout, elapsed), interrupted);
+        output.instances(rollout.verdicts(), reasons);
+        if (rollout.failure() == null && rollout.verdicts().isEmpty()) {
+            output.warn(
+                    "No healthy instance follows the keys, so nothing shows that they work. Use -min-instances to make"
+                            + " this an error.");
+        }
+        return rollout.failure();
+    }
+
+    /** A signal ends the process as usual, for example when a CI job is canceled, but first says what it leaves behind. */
+    private void await(Judgment judgment, Consumer<Duration> progress, String interrupted) throws ClientException {
+        Thread notice = Thread.ofPlatform().name("sync-interrupted").unstarted(() -> {
+            output.failed(interrupted);
+            output.finish();
+        });
+        Runtime.getRuntime().addShutdownHook(notice);
+        try {
+            watcher.await(judgment, progress);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClientException(interrupted);
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(notice);
+        }
+    }
+
+    private @Unsigned long undo(SyncWriter writer, @Unsigned long written) throws ClientException {
+        try {
+            return writer.undo(written);
+        } catch (ClientException e) {
+            // After a conflict, the later write may be a fix.
+            throw new ClientException("the rollback failed: " + e.getMessage()
+                    + (e.status() == 409 ? "" : "\nThe change may still be in place. " + undoAdvice(written)));
+        }
+    }
+
+    private String undoAdvice(@Unsigned long written) {
+        String prefix = watcher.prefix();
+        return "To undo it, run: praetor rollback " + (prefix.isEmpty() ? "-all" : "-prefix=" + GoQuote.quote(prefix))
+                + " -to=" + (written - 1) + " -cas=" + written + " -yes";
+    }
+}

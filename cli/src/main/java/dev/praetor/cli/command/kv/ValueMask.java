@@ -1,0 +1,66 @@
+package dev.praetor.cli.command.kv;
+
+import dev.praetor.base.Bytes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Removes stored values from an instance's reason, which may be an exception's message. It does not guess which values
+ * are secret: every word that occurs in one is masked, unless it is the name of a key or setting. Pure; not thread-safe.
+ */
+final class ValueMask {
+
+    static final String MASK = "***";
+
+    /** Shorter words occur in almost any file. */
+    private static final Pattern WORD = Pattern.compile("[^\\s\"'`]{4,}+");
+
+    private static final Pattern PART = Pattern.compile("[\\p{L}\\p{N}]{4,}+");
+
+    /** A setting's name in JSON, YAML or an assignment. Neither {@code user:password} nor padded base64 has one. */
+    private static final Pattern SETTING =
+            Pattern.compile("(?m)\"([\\w.-]++)\" *+:|^[ \\t-]*+([\\w.-]++) *+(?::(?!\\S)|=[^=\\r\\n])");
+
+    private final List<String> values = new ArrayList<>();
+    private final Set<String> names = new HashSet<>();
+    private final Map<String, Boolean> known = new HashMap<>();
+
+    void add(String key, Bytes value) {
+        String text = value.utf8();
+        values.add(text);
+        known.clear();
+        addName(key);
+        SETTING.matcher(text).results().forEach(name -> addName(name.group(name.start(1) < 0 ? 2 : 1)));
+    }
+
+    private void addName(String name) {
+        names.add(name);
+        PART.matcher(name).results().forEach(part -> names.add(part.group()));
+    }
+
+    String apply(String reason) {
+        return WORD.matcher(reason).replaceAll(word -> Matcher.quoteReplacement(maskWord(word.group())));
+    }
+
+    private String maskWord(String word) {
+        // What remains without the punctuation of the sentence, or the name in "name=value".
+        String core = word.replaceAll("^[(\\[<]+|[)\\]>.,:;]+$", "");
+        for (String candidate : List.of(core, core.substring(core.indexOf('=') + 1))) {
+            if (WORD.matcher(candidate).matches() && isValue(candidate)) {
+                return word.replace(candidate, MASK);
+            }
+        }
+        return PART.matcher(word).replaceAll(part -> isValue(part.group()) ? MASK : part.group());
+    }
+
+    private boolean isValue(String word) {
+        return known.computeIfAbsent(
+                word, _ -> !names.contains(word) && values.stream().anyMatch(value -> value.contains(word)));
+    }
+}
