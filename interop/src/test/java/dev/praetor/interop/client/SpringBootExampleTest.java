@@ -181,6 +181,7 @@ final class SpringBootExampleTest {
                         "-prune",
                         "-yes",
                         "-wait=3m",
+                        "-observe=1s",
                         "-rollback",
                         files.toString(),
                         "config/shop/"));

@@ -56,9 +56,17 @@ final class KvSyncFallbackTest {
 
             shop.file("changed", "3");
             beforeTransaction.set(() -> shop.put("same", "raced"));
-            assertThat(shop.sync("-yes", "-exclude=many", "-exclude=large").output())
+            assertThat(shop.sync("-yes", "-cas=" + shop.index(), "-exclude=many", "-exclude=large")
+                            .output())
                     .contains("nothing was written", "P/same");
             assertThat(shop.value("changed")).isEqualTo("2");
+
+            shop.file("same", "raced");
+            beforeTransaction.set(() -> shop.put("changed", "raced"));
+            assertThat(shop.sync("-yes", "-exclude=many", "-exclude=large").output())
+                    .contains("nothing was written", "P/changed");
+            beforeTransaction.set(() -> shop.put("same", "busy"));
+            shop.sync("-yes", "-exclude=many", "-exclude=large").assertSuccess();
 
             beforeTransaction.set(() -> {});
             SyncFixture empty = new SyncFixture(
@@ -119,17 +127,19 @@ final class KvSyncFallbackTest {
         shop.file("new", "");
         shop.file("same", "1");
         assertThat(shop.failedSync("-wait=1m")).contains("-wait needs instance reports");
+        assertThat(shop.sync().assertSuccess()).contains("only the write checks");
 
         assertThat(shop.sync("-prune", "-yes", "-message=m").assertSuccess())
                 .contains("Applied 3 changes at index " + shop.index(), "-message is not stored");
         assertThat(shop.names()).containsExactly("changed", "new", "same");
         assertThat(shop.value("changed")).isEqualTo("2");
         assertThat(shop.listing()).containsPattern("\"Flags\": ?7");
+        assertThat(shop.sync("-yes", "-wait=1m").assertSuccess()).contains("No changes", "Warning: -wait needs");
 
         for (int number = 0; number < 129; number++) {
             shop.file("many/" + number, "1");
         }
-        assertThat(shop.failedSync()).contains("one transaction of 128 keys, but it has 129");
+        assertThat(shop.failedPlan()).contains("one transaction of 128 keys, but it has 129");
         for (int number = 0; number < 15; number++) {
             shop.file("large/" + number, new byte[500 << 10]);
         }

@@ -74,14 +74,16 @@ final class KvSyncTest {
                         .assertSuccess())
                 .isEqualTo("""
                     ~ P/application.yml
-                        - pool: 20
-                        + pool: 30
+                        (1 line added, 1 removed)
                     + P/features/discount
+                        (1 line added, 0 removed)
+                        (syntax not checked)
                     - P/old
+                        (0 lines added, 1 removed)
                     Nothing was changed. To apply 3 changes, run again with -cas=%s -yes
                     """.formatted(planned));
         assertThat(shop.sync("-detailed-exitcode").status()).isEqualTo(2);
-        assertThat(shop.sync("-format=json").assertSuccess().replaceAll("\\s", ""))
+        assertThat(shop.sync("-format=json", "-diff").assertSuccess().replaceAll("\\s", ""))
                 .contains("\"Index\":" + planned, "\"Op\":\"update\",\"Diff\":[\"-pool:20\",\"+pool:30\"]")
                 .doesNotContain("AppliedIndex", "P/old");
         assertThat(shop.listing()).isEqualTo(before);
@@ -109,7 +111,7 @@ final class KvSyncTest {
     }
 
     @Test
-    void masksSecretsAndControlCharacters() throws IOException {
+    void printsValuesOnlyWithDiffAndEscapesControlCharacters() throws IOException {
         shop.put("app.yml", "password: hunter2\nport: 1\n");
         shop.put("db/token", "hunter2");
         shop.put("motd", "hello");
@@ -119,20 +121,29 @@ final class KvSyncTest {
         shop.file("motd", "\u001b[2Jhello");
         shop.file("new\n::error::", "password=hunter3");
         shop.file("wide", "password=hunter3".getBytes(UTF_16LE));
-        assertThat(shop.sync().assertSuccess()).startsWith("""
-            ~ P/app.yml
-                - port: 1
-                + port: 2
-                (masked values may also change)
-            ~ P/db/token
-                (a masked value changes)
-            ~ P/motd
-                - hello
-                + \\x1b[2Jhello
-            + "P/new\\n::error::"
-            ~ P/wide
-                (not UTF-8 text: 1 -> 32 bytes)
-            """);
+        shop.put("x.conf", "requirepass hunter2");
+        shop.file("x.conf", "requirepass hunter3");
+        assertThat(shop.sync("-diff").assertSuccess().replace("    (syntax not checked)\n", ""))
+                .startsWith("""
+                    ~ P/app.yml
+                        - password: hunter2
+                        - port: 1
+                        + password: hunter3
+                        + port: 2
+                    ~ P/db/token
+                        - hunter2
+                        + hunter3
+                    ~ P/motd
+                        - hello
+                        + \\x1b[2Jhello
+                    + "P/new\\n::error::"
+                        + password=hunter3
+                    ~ P/wide
+                        (not UTF-8 text: 1 -> 32 bytes)
+                    """);
+        assertThat(shop.sync().assertSuccess())
+                .startsWith("~ P/app.yml\n    (2 lines added, 2 removed)\n")
+                .doesNotContain("hunter", "hello");
         assertThat(shop.sync("-format=json").assertSuccess()).doesNotContain("hunter");
     }
 
@@ -143,20 +154,20 @@ final class KvSyncTest {
         shop.put("gone", "1");
         String planned = shop.index();
         agent.delete("/v1/kv/" + shop.prefix() + "gone?token=" + ROOT);
-        assertThat(shop.failedSync("-cas=" + planned)).contains("409", "\"P/gone\" changed at index");
+        assertThat(shop.failedPlan("-cas=" + planned)).contains("409", "\"P/gone\" changed at index");
         shop.put("private/c", "1");
-        assertThat(shop.failedSync("-cas=" + planned)).contains("\"P/private/c\" changed at index");
+        assertThat(shop.failedPlan("-cas=" + planned)).contains("\"P/private/c\" changed at index");
 
         SyncFixture narrow = shop.withRules(
                 "key_prefix 'PREFIX' { policy = 'write' } key_prefix 'PREFIXprivate/' { policy = 'deny' }");
-        assertThat(narrow.failedSync()).contains("403", "key:write", "P/private/b");
-        assertThat(narrow.failedSync("-prune", "-exclude=private")).contains("ACLs hide keys under \"P/\"");
+        assertThat(narrow.failedPlan()).contains("403", "key:write", "P/private/b");
+        assertThat(narrow.failedPlan("-prune", "-exclude=private")).contains("ACLs hide keys under \"P/\"");
         assertThat(shop.withToken("").failedSync()).contains("no ACL token was given", "403");
-        assertThat(shop.withToken("").failedSync("-prune")).contains("ACLs hide keys");
+        assertThat(shop.withToken("").failedPlan("-prune")).contains("ACLs hide keys");
 
         String session = shop.request("/v1/session/create", "{}").replaceAll("(?s).*\"ID\": ?\"([^\"]+)\".*", "$1");
         shop.put("a?acquire=" + session, "held");
-        assertThat(shop.failedSync()).contains("\"P/a\" is locked by a session");
+        assertThat(shop.failedPlan()).contains("\"P/a\" is locked by a session");
         assertThat(agent.put(
                                 "/v1/praetor/sync?prefix=" + shop.prefix() + "&token=" + ROOT,
                                 "{\"Delete\": [\"" + shop.prefix() + "a\"]}")
@@ -179,7 +190,7 @@ final class KvSyncTest {
         shop.request(anonymous, "{\"Policies\": [{\"Name\": \"partial\"}]}");
         try {
             for (String token : List.of("", "anonymous")) {
-                assertThat(shop.withToken(token).failedSync("-prune")).contains("ACLs may hide keys under \"P/\"");
+                assertThat(shop.withToken(token).failedPlan("-prune")).contains("ACLs may hide keys under \"P/\"");
             }
             shop.withToken("").sync("-yes").assertSuccess();
             assertThat(shop.names()).containsExactly("new", "old", "private/a");
@@ -197,12 +208,12 @@ final class KvSyncTest {
         shop.file(".git/config", "x");
         shop.file("NOTES.txt", "x");
         String[] flags = {"-prune", "-exclude=*.txt", "-exclude=/drafts/"};
-        assertThat(shop.failedSync(flags)).contains("no files to sync", "-force");
+        assertThat(shop.failedPlan(flags)).contains("no files to sync", "-force");
         shop.file("a", "1");
         assertThat(shop.run("kv", "sync", "-prune", "-yes", shop.directory().toString(), "/")
                         .output())
                 .contains("-prune at the root");
-        assertThat(shop.failedSync("-exclude=[")).contains("invalid -exclude \"[\"");
+        assertThat(shop.failedPlan("-exclude=[")).contains("invalid -exclude \"[\"");
         Files.delete(shop.directory().resolve("a"));
 
         shop.sync(flags[0], flags[1], flags[2], "-force", "-yes").assertSuccess();
@@ -210,17 +221,39 @@ final class KvSyncTest {
     }
 
     @Test
+    void guardsAgainstAnIncompleteCheckout() throws IOException {
+        for (int number = 0; number < 9; number++) {
+            shop.file("k" + number, "1");
+        }
+        Path route = shop.file("routes/eu/a", "1");
+        shop.sync("-yes").assertSuccess();
+
+        Files.delete(route);
+        Files.delete(route.getParent());
+        assertThat(shop.failedPlan("-prune")).contains("D/routes/: there are no files", "-force");
+        Files.delete(shop.directory().resolve("routes"));
+        for (int number = 0; number < 4; number++) {
+            Files.delete(shop.directory().resolve("k" + number));
+        }
+        shop.sync("-prune").assertSuccess();
+        Files.delete(shop.directory().resolve("k4"));
+        assertThat(shop.failedPlan("-prune")).contains("delete 6 of 10 keys", "-force");
+        shop.sync("-prune", "-force", "-yes").assertSuccess();
+        assertThat(shop.names()).hasSize(4);
+    }
+
+    @Test
     void failsPastTheLimits() throws IOException {
         shop.file("a", "1");
         shop.file("large", new byte[(512 << 10) + 1]);
-        assertThat(shop.failedSync()).contains("413", "\"P/large\" has 524289 bytes", "kv_max_value_size");
+        assertThat(shop.failedPlan()).contains("413", "\"P/large\" has 524289 bytes", "kv_max_value_size");
         shop.file("large", new byte[(8 << 20) + 1]);
-        assertThat(shop.failedSync()).contains("D/large: it has 8388609 bytes");
+        assertThat(shop.failedPlan()).contains("D/large: it has 8388609 bytes");
         shop.file("large", "");
         for (int number = 0; number < 16; number++) {
             shop.file("part" + number, new byte[512 << 10]);
         }
-        assertThat(shop.failedSync()).contains("10000 keys and 8388608 bytes");
+        assertThat(shop.failedPlan()).contains("10000 keys and 8388608 bytes");
 
         // The limits apply to the changes, not to the directory.
         shop.sync("-yes", "-exclude=part0").assertSuccess();
@@ -233,7 +266,7 @@ final class KvSyncTest {
         shop.file("bad.yml", "a: 1\na: 2\n");
         shop.file("sub/bad.json", "{\n  \"a\": 1,\n}\n");
         shop.file("wide.yml", "a: 1\n".getBytes(UTF_16));
-        assertThat(shop.failedSync("-exclude=fine.yml"))
+        assertThat(shop.failedPlan("-exclude=fine.yml"))
                 .contains(
                         "D/bad.yml: invalid YAML at line 2, column 1",
                         "D/sub/bad.json: invalid JSON at line 3, column 1");
@@ -246,10 +279,14 @@ final class KvSyncTest {
         SyncFixture ruled = new SyncFixture(agent, agent.url(), ROOT, shop.directory(), "ruled/");
         ruled.file("a", "1");
         ruled.file("b.json", "{");
-        assertThat(ruled.failedSync("-validate=false")).contains("400", "\"P/b.json\": invalid JSON at line 1");
+        assertThat(ruled.failedPlan("-validate=false")).contains("400", "\"P/b.json\": invalid JSON at line 1");
         ruled.file("b.json", "{}");
         ruled.file("c", new byte[65_536]);
-        assertThat(ruled.failedSync()).contains("507", "\"P/\"");
+        assertThat(ruled.failedPlan()).contains("507", "\"P/\"");
+        assertThat(ruled.withRules("key_prefix 'PREFIX' { policy = 'read' }")
+                        .sync()
+                        .output())
+                .contains("507");
         ruled.sync("-yes", "-exclude=c").assertSuccess();
     }
 
@@ -312,7 +349,7 @@ final class KvSyncTest {
                 "leads into .git");
         for (Map.Entry<String, String> problem : problems.entrySet()) {
             Path link = Files.createSymbolicLink(root.resolve("link"), Path.of(problem.getKey()));
-            assertThat(shop.failedSync()).contains("D/link", "the symbolic link " + problem.getValue());
+            assertThat(shop.failedPlan()).contains("D/link", "the symbolic link " + problem.getValue());
             Files.delete(link);
         }
     }

@@ -74,6 +74,11 @@ final class KvSyncWaitTest {
         }
     }
 
+    private void reportRollback(String... ids) {
+        await().until(() -> shop.value("pool").equals("20"));
+        follow(ids);
+    }
+
     /** Runs a sync, and an action once it has written. The output has {@code N} for the node and {@code #} for indexes. */
     private Result sync(Runnable meanwhile, String... flags) {
         CompletableFuture<Result> running = CompletableFuture.supplyAsync(() -> shop.sync(flags));
@@ -83,27 +88,40 @@ final class KvSyncWaitTest {
         return new Result(
                 result.command(),
                 result.status(),
-                result.output().replace(node(), "N").replaceAll("index \\d+", "index #"));
+                result.output()
+                        .replaceAll("(?m)^Waiting for .*\n", "")
+                        .replace(node(), "N")
+                        .replaceAll("index \\d+", "index #"));
     }
 
     @Test
     void undoesARejectedChange() {
         follow("shop-1", "shop-2");
         Result result = sync(
-                () -> report("shop-1", "", "rejected", "pool must be at least 1"),
+                () -> {
+                    report("shop-1", "", "rejected", "pool must be at least 1");
+                    reportRollback("shop-1", "shop-2");
+                },
                 "-prune",
                 "-yes",
                 "-wait=1m",
                 "-rollback");
         assertThat(result.output()).isEqualTo("""
             + P/new
+                (1 line added, 0 removed)
+                (syntax not checked)
             - P/old
+                (0 lines added, 1 removed)
             ~ P/pool
-                - 20
-                + -1
+                (1 line added, 1 removed)
+                (syntax not checked)
             Applied 3 changes at index #.
             shop-1 on N  rejected  pool must be at least 1
+            Error syncing: an instance rejects the values
             Rolled back at index #.
+            After the rollback:
+            shop-1 on N  applied
+            shop-2 on N  applied
             """);
         assertThat(result.status()).isEqualTo(1);
         assertThat(shop.names()).containsExactly("old", "pool");
@@ -123,11 +141,14 @@ final class KvSyncWaitTest {
                     report("shop-1", "", "applied", "");
                     report("shop-2", "", "restart-needed", "pool is read at startup");
                 },
+                "-observe=100ms",
                 "-yes",
                 "-wait=1m",
                 "-rollback");
         assertThat(result.assertSuccess())
-                .endsWith("shop-1 on N  applied\nshop-2 on N  restart-needed  pool is read at startup\n");
+                .endsWith("Observing health, 1s left.\n"
+                        + "shop-1 on N  applied\n"
+                        + "shop-2 on N  restart-needed  pool is read at startup\n");
         assertThat(shop.value("pool")).isEqualTo("-1");
     }
 
@@ -152,7 +173,12 @@ final class KvSyncWaitTest {
         follow("shop-1");
         Result result = shop.sync("-yes", "-wait=100ms", "-rollback", "-format=json");
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.output()).contains("\"Status\": \"silent\"", "no report within 100ms", "RolledBackIndex");
+        assertThat(result.output())
+                .contains(
+                        "\"Status\": \"silent\"",
+                        "no report within 100ms",
+                        "RolledBackIndex",
+                        "\"Status\": \"pending\"");
         assertThat(shop.value("pool")).isEqualTo("20");
     }
 
@@ -194,21 +220,21 @@ final class KvSyncWaitTest {
         follow("shop-1");
         Result result = sync(
                 () -> {
-                    shop.put("hotfix", "1");
+                    shop.put("new", "hotfix");
                     report("shop-1", "", "rejected", "no");
                 },
                 "-yes",
                 "-wait=1m",
                 "-rollback");
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.output()).contains("the rollback failed", "\"P/hotfix\" changed at index");
+        assertThat(result.output()).contains("the rollback failed", "\"P/new\" changed at index");
         assertThat(shop.value("pool")).isEqualTo("-1");
     }
 
     @Test
     void rejectsAChangeThatItsRollbackWouldMakePermanent() {
         shop.put("maintenance?ttl=1h", "on");
-        assertThat(shop.failedSync("-prune", "-wait=1m", "-rollback")).contains("\"P/maintenance\" has a TTL");
+        assertThat(shop.failedPlan("-prune", "-wait=1m", "-rollback")).contains("\"P/maintenance\" has a TTL");
         shop.put("pool?ttl=1h", "20");
         assertThat(shop.failedSync("-wait=1m", "-rollback")).contains("\"P/pool\" has a TTL");
 
@@ -219,7 +245,10 @@ final class KvSyncWaitTest {
 
     @Test
     void saysIfThereIsNothingToWaitFor() {
-        assertThat(shop.sync("-yes", "-wait=1m").assertSuccess()).contains("No healthy instance follows");
+        assertThat(shop.failedPlan("-wait=1m", "-min-instances=1")).contains("found 0 instances");
+        assertThat(shop.sync("-yes", "-wait=1m").assertSuccess()).contains("Warning: No healthy instance follows");
+        assertThat(shop.failedSync("-wait=100ms", "-min-instances=1"))
+                .contains("No changes", "found 0 healthy instances");
     }
 
     @Test
@@ -228,5 +257,88 @@ final class KvSyncWaitTest {
         assertThat(shop.withRules("key_prefix 'PREFIX' { policy = 'write' }").failedSync("-wait=1m"))
                 .contains("ACLs hide the instances", "service:read");
         assertThat(shop.withToken(ROOT).failedSync("-rollback")).contains("-rollback requires -wait");
+    }
+
+    @Test
+    void undoesItsOwnKeysAfterAWriteToAnother() {
+        follow("shop-1");
+
+        Result result = sync(
+                () -> {
+                    shop.put("banner", "sale");
+                    report("shop-1", "", "rejected", "no");
+                    reportRollback("shop-1");
+                },
+                "-yes",
+                "-wait=1m",
+                "-rollback");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(shop.names()).containsExactly("banner", "old", "pool");
+    }
+
+    @Test
+    void keepsAChangeAfterAnEarlierRejectionAndFailsAgainOnARetry() {
+        follow("shop-1");
+        report("shop-1", "", "rejected", "no");
+
+        Result result =
+                sync(() -> report("shop-1", "", "rejected", "no"), "-yes", "-wait=1m", "-observe=0s", "-rollback");
+
+        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.output()).contains("rejected  no (already before this run)", "stays in place");
+        assertThat(shop.failedSync("-wait=1m", "-rollback")).contains("No changes", "rejected  no\n");
+        follow("shop-1");
+        shop.sync("-yes", "-wait=1m", "-observe=0s").assertSuccess();
+    }
+
+    @Test
+    void countsAHiddenRejectionWithoutNamingItsInstance() {
+        follow("shop-1");
+        shop.request("/v1/catalog/register", """
+            {"Node": "%s", "Address": "127.0.0.1", "Service": {"Service": "billing"}}
+            """.formatted(node()));
+        report("billing", "", "applied", "");
+
+        Result result = sync(
+                () -> {
+                    follow("shop-1");
+                    report("billing", "", "rejected", "billing needs a pool");
+                    reportRollback("shop-1");
+                    report("billing", "", "applied", "");
+                },
+                "-yes",
+                "-wait=1m",
+                "-observe=0s",
+                "-rollback");
+
+        assertThat(result.output())
+                .contains("(instances that ACLs hide)  rejected\n")
+                .doesNotContain("billing");
+        String list = "/v1/praetor/config-reports?redacted&prefix=" + shop.prefix() + "&token=";
+        String reader =
+                shop.withRules("key_prefix 'PREFIX' { policy = 'read' }").token();
+        assertThat(agent.get(list + shop.token()).body()).doesNotContain("billing");
+        assertThat(agent.get(list + shop.token() + "&service-id=billing").body())
+                .isEqualToIgnoringWhitespace("[]");
+        assertThat(agent.get(list + reader).body()).isEqualToIgnoringWhitespace("[]");
+    }
+
+    @Test
+    void masksAValueThatAReasonQuotes() throws IOException {
+        follow("shop-1");
+        shop.file("new", "hunter2");
+
+        assertThat(sync(() -> report("shop-1", "", "rejected", "cannot use hunter2"), "-yes", "-wait=1m")
+                        .output())
+                .contains("cannot use ***")
+                .doesNotContain("hunter2");
+        assertThat(shop.failedSync("-wait=1m", "-diff")).contains("cannot use hunter2");
+        assertThat(shop.run("kv", "status", "-format=json", shop.prefix()).output())
+                .contains("cannot use ***");
+        shop.put("new", "rotated");
+        assertThat(shop.run("kv", "status", shop.prefix()).output()).contains("rejected: cannot use ***");
+        assertThat(shop.run("kv", "status", "-unmasked", shop.prefix()).output())
+                .contains("cannot use hunter2");
     }
 }

@@ -78,6 +78,14 @@ record SyncFixture(TestAgent agent, String address, String token, Path directory
         return result.output();
     }
 
+    /** Like {@link #failedSync}, and the plan must fail with the same output. */
+    String failedPlan(String... flags) {
+        Result plan = sync(flags);
+        assertThat(plan.status()).as(plan.output()).isEqualTo(1);
+        assertThat(failedSync(flags)).isEqualTo(plan.output());
+        return plan.output();
+    }
+
     /** Sends a PUT with the management token, which must succeed. */
     String request(String path, String body) {
         HttpResponse<String> response = agent.put(path + (path.contains("?") ? "&" : "?") + "token=" + ROOT, body);

@@ -139,9 +139,13 @@ final class Rollout implements Judgment {
                 && current.stream()
                         .allMatch(follower -> follower.outstanding(hasSeen).isEmpty());
         boolean overdue = hasReached(limits.reports());
+        // An instance that was already stuck fails the run, but the others still show whether to undo the change.
+        boolean reported = current.stream()
+                .allMatch(follower -> follower.outstanding(hasSeen).stream()
+                        .allMatch(report -> overdue && blame.wasStuck(follower.id(), report)));
         if (shortage != null && !overdue) {
             observedUntil = null;
-        } else if (complete && observedUntil == null) {
+        } else if (shortage == null && reported && observedUntil == null) {
             observedUntil = verdicts.isEmpty() ? now : now.plus(limits.observation());
         }
         boolean ended = (observedUntil == null || hasReached(observedUntil)) && (complete || overdue);

@@ -44,7 +44,10 @@ class HistoryCommandsTest {
         AGENT.delete("/v1/kv/undo/deleted");
         put("undo/created", "new");
 
-        Run preview = run("rollback -prefix=undo/ -to=" + good);
+        assertThat(run("rollback -prefix=undo/ -to=" + good).out())
+                .contains("create key undo/deleted\n    (1 line added, 0 removed)\n")
+                .doesNotContain("kept");
+        Run preview = run("rollback -diff -prefix=undo/ -to=" + good);
         assertThat(preview.out()).startsWith("""
             delete key undo/created
                 - new

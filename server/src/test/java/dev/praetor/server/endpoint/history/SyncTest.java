@@ -184,7 +184,7 @@ class SyncTest {
         ownKeys = true;
         long planned = write("set", "shop/a", "1", 0);
         long busy = write("set", "shop/a-busy", "1", 0);
-        write("set", "shop/gone", "1", 0);
+        long created = write("set", "shop/gone", "1", 0);
         long deleted = write("delete", "shop/gone", "", 0);
 
         assertFails(planned, List.of(entry("shop/a-busy", "2")), 409, "changed at index " + busy);
@@ -196,7 +196,7 @@ class SyncTest {
 
         leader.advance(Duration.ofMinutes(20));
         assertThat(leader.tombstones()).isZero();
-        assertFails(planned, List.of(entry("shop/gone", "2")), 409, "changed at index " + deleted);
+        assertFails(created, List.of(entry("shop/gone", "2")), 409, "changed at index " + deleted);
         assertThat(sync(planned, "", List.of(entry("shop/c", "2"))).value()).isTrue();
     }
 }

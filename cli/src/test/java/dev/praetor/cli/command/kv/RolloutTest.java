@@ -1,0 +1,222 @@
+package dev.praetor.cli.command.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.build.SeedSource;
+import dev.praetor.model.report.InstanceReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+
+final class RolloutTest {
+
+    private static final long OLD = 10;
+    private static final long WRITTEN = 20;
+    private static final long LATER = 30;
+    private static final int WAIT = 60;
+    private static final int OBSERVE = 30;
+
+    /** What an instance does at its moment, and what that alone means for the change. */
+    private enum Story {
+        APPLIES(Result.WORKS),
+        NEEDS_RESTART(Result.WORKS),
+        LEAVES(Result.WORKS),
+        JOINS(Result.WORKS),
+        STAYS_CRITICAL(Result.WORKS),
+        IS_FIXED(Result.WORKS),
+        KEEPS_REJECTING(Result.STAYS),
+        REJECTS_LATER_WRITE(Result.STAYS),
+        STAYS_STUCK(Result.STAYS),
+        REJECTS(Result.UNDONE),
+        HANGS(Result.UNDONE),
+        FAILS_CHECK(Result.UNDONE);
+
+        final Result result;
+
+        Story(Result result) {
+            this.result = result;
+        }
+
+        Stream<InstanceReport> at(String id, int second, int moment) {
+            if (second < moment) {
+                return switch (this) {
+                    case JOINS -> Stream.of();
+                    case STAYS_CRITICAL -> Stream.of(critical(id, OLD));
+                    case IS_FIXED, KEEPS_REJECTING -> Stream.of(rejected(id, OLD));
+                    case STAYS_STUCK -> Stream.of(report(id, OLD, "applied", "passing", true));
+                    default -> Stream.of(applied(id, OLD));
+                };
+            }
+            boolean soon = second < moment + OBSERVE;
+            return switch (this) {
+                case APPLIES, IS_FIXED -> Stream.of(applied(id, WRITTEN));
+                case NEEDS_RESTART -> Stream.of(report(id, WRITTEN, "restart-needed", "warning", false));
+                case LEAVES -> Stream.of();
+                case JOINS -> Stream.of(soon ? critical(id, WRITTEN) : applied(id, WRITTEN));
+                case STAYS_CRITICAL, STAYS_STUCK, HANGS -> at(id, -1, moment);
+                case KEEPS_REJECTING, REJECTS -> Stream.of(rejected(id, WRITTEN));
+                case REJECTS_LATER_WRITE -> Stream.of(soon ? applied(id, WRITTEN) : rejected(id, LATER));
+                case FAILS_CHECK -> Stream.of(soon ? applied(id, WRITTEN) : critical(id, WRITTEN));
+            };
+        }
+    }
+
+    private enum Result {
+        UNDECIDED,
+        WORKS,
+        STAYS,
+        UNDONE
+    }
+
+    private record Actor(String id, Story story, int moment) {}
+
+    private static InstanceReport report(String id, long index, String status, String health, boolean pending) {
+        return new InstanceReport("node", id, "shop", "shop/", index, status, "", health, pending, index);
+    }
+
+    private static InstanceReport applied(String id, long index) {
+        return report(id, index, "applied", "passing", false);
+    }
+
+    private static InstanceReport rejected(String id, long index) {
+        return report(id, index, "rejected", "passing", false);
+    }
+
+    private static InstanceReport critical(String id, long index) {
+        return report(id, index, "applied", "critical", false);
+    }
+
+    private static Rollout start(int minInstances, InstanceReport... before) {
+        return new Rollout(
+                List.of(before),
+                report -> !report.serviceId().equals("unselected"),
+                report -> report.covers(WRITTEN),
+                new Rollout.Limits(Duration.ofSeconds(WAIT), Duration.ofSeconds(OBSERVE), minInstances));
+    }
+
+    private static Result step(Rollout rollout, int second, InstanceReport... reports) {
+        rollout.update(List.of(reports), Duration.ofSeconds(second));
+        Rollout.Failure failure = rollout.failure();
+        if (failure == null) {
+            return rollout.isDecided() ? Result.WORKS : Result.UNDECIDED;
+        }
+        return failure.isNew() ? Result.UNDONE : Result.STAYS;
+    }
+
+    private static InstanceReport[] reports(List<Actor> actors, int second) {
+        return actors.stream()
+                .flatMap(actor -> actor.story().at(actor.id(), second, actor.moment()))
+                .toArray(InstanceReport[]::new);
+    }
+
+    @ParameterizedTest
+    @SeedSource(count = 3)
+    void theWorstInstanceDecidesInAnyOrder(long seed) {
+        Random random = new Random(seed);
+        for (int round = 0; round < 500; round++) {
+            List<Actor> actors = new ArrayList<>(List.of(new Actor("steady", Story.APPLIES, random.nextInt(WAIT))));
+            for (int more = random.nextInt(5); more > 0; more--) {
+                actors.add(new Actor(
+                        "i" + more, Story.values()[random.nextInt(Story.values().length)], random.nextInt(WAIT)));
+            }
+            Result expected = actors.stream()
+                    .map(actor -> actor.story().result)
+                    .max(Comparator.naturalOrder())
+                    .orElseThrow();
+            int lastReport = actors.stream()
+                    .filter(actor -> actor.story() != Story.JOINS && actor.story() != Story.STAYS_CRITICAL)
+                    .mapToInt(Actor::moment)
+                    .max()
+                    .orElseThrow();
+            actors.add(new Actor("unselected", Story.REJECTS, 0));
+            Collections.shuffle(actors, random);
+
+            Rollout rollout = start(1, reports(actors, -1));
+            int second = -1;
+            Result result = Result.UNDECIDED;
+            while (result == Result.UNDECIDED && second < WAIT + OBSERVE) {
+                assertThat(rollout.deadline().toSeconds()).isGreaterThan(second);
+                second++;
+                result = step(rollout, second, reports(actors, second));
+            }
+
+            assertThat(result).as("%s", actors).isEqualTo(expected);
+            if (result == Result.WORKS) {
+                assertThat(second).as("%s", actors).isEqualTo(lastReport + OBSERVE);
+            }
+        }
+    }
+
+    @Test
+    void losingEveryInstanceFailsEvenAfterTheyApplied() {
+        Rollout rollout = start(0, applied("a", OLD));
+        assertThat(step(rollout, 1, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
+        assertThat(step(rollout, 40)).isEqualTo(Result.UNDECIDED);
+        assertThat(step(rollout, WAIT, critical("b", WRITTEN))).isEqualTo(Result.UNDONE);
+    }
+
+    @Test
+    void observesTheReplacementOfTheOnlyInstance() {
+        Rollout rollout = start(1, applied("a", OLD));
+        step(rollout, 1, applied("a", WRITTEN));
+        step(rollout, 2);
+        assertThat(step(rollout, 50, applied("b", WRITTEN))).isEqualTo(Result.UNDECIDED);
+        assertThat(step(rollout, 80, applied("b", WRITTEN))).isEqualTo(Result.WORKS);
+    }
+
+    @Test
+    void oneInstanceMayDrainButTwoFailAtOnce() {
+        Rollout drains = start(0, applied("a", OLD), applied("b", OLD));
+        assertThat(step(drains, 1, critical("a", OLD), applied("b", WRITTEN))).isEqualTo(Result.UNDECIDED);
+        assertThat(step(drains, 31, applied("b", WRITTEN))).isEqualTo(Result.WORKS);
+        assertThat(drains.verdicts()).extracting(Verdict::status).containsExactly("left", "applied");
+
+        Rollout breaks = start(0, applied("a", OLD), applied("b", OLD), applied("c", OLD));
+        assertThat(step(breaks, 1, critical("a", OLD), critical("b", OLD), applied("c", OLD)))
+                .isEqualTo(Result.UNDONE);
+    }
+
+    @Test
+    void anAttemptToFixAnOutageIsNotUndone() {
+        assertThat(step(start(1, critical("a", OLD)), WAIT, critical("a", WRITTEN)))
+                .isEqualTo(Result.STAYS);
+
+        Rollout fixed = start(1, critical("a", OLD));
+        step(fixed, 5, applied("a", WRITTEN));
+        assertThat(step(fixed, 35, applied("a", WRITTEN))).isEqualTo(Result.WORKS);
+    }
+
+    @Test
+    void aNewInstanceIsComparedWithItsService() {
+        assertThat(step(start(0, applied("a", OLD)), 1, rejected("b", WRITTEN))).isEqualTo(Result.UNDONE);
+
+        Rollout known = start(0, rejected("a", OLD));
+        step(known, 1, rejected("b", WRITTEN));
+        assertThat(step(known, 31, rejected("b", WRITTEN))).isEqualTo(Result.STAYS);
+    }
+
+    @Test
+    void hiddenRejectionsAreNewIfThereAreMoreOfThem() {
+        Rollout rollout =
+                start(0, rejected("a", OLD).redacted(), applied("b", OLD).redacted());
+        InstanceReport rejection = rejected("a", WRITTEN).redacted();
+        assertThat(step(rollout, 1, rejection, applied("b", OLD).redacted())).isEqualTo(Result.UNDECIDED);
+        assertThat(step(rollout, 50, rejection, rejection)).isEqualTo(Result.UNDONE);
+    }
+
+    @Test
+    void anObservationWithoutReadingsProvesNothing() {
+        Rollout rollout = start(0, applied("a", OLD));
+        step(rollout, 1, applied("a", WRITTEN));
+        rollout.unreadable("no leader", Duration.ofSeconds(WAIT));
+        assertThat(rollout.isDecided()).isFalse();
+        rollout.unreadable("no leader", Duration.ofSeconds(WAIT + OBSERVE));
+        assertThat(rollout.failure()).isEqualTo(new Rollout.Failure("the reports could not be read: no leader", true));
+    }
+}

@@ -1,0 +1,28 @@
+package dev.praetor.cli.command.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.base.Bytes;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ValueMaskTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {"pool-size": -1}               | pool-size must be at least 1      | pool-size must be at least 1
+        url: jdbc://db/shop             | shop/app: no route                | shop/app: no route
+        password: hunter2               | bad password "hunter2"            | bad password "***"
+        requirepass p@$!w#              | denied (auth=p@$!w#).             | denied (auth=***).
+        dsn = "root:Zq1new@tcp(db)/x"   | dial root/Zq1new failed           | dial ***/*** failed
+        <p name="key" value="s3cret"/>  | For input string: 's3cret'        | For input string: '***'
+        c2VjcmV0cw==                    | unknown token c2VjcmV0...         | unknown token ***...
+        apikey123:x                     | no user apikey123                 | no user ***
+        """)
+    void masksValuesButNotNames(String value, String reason, String expected) {
+        ValueMask mask = new ValueMask();
+        mask.add("shop/app", Bytes.of(value));
+
+        assertThat(mask.apply(reason)).isEqualTo(expected);
+    }
+}
