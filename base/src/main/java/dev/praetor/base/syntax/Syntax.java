@@ -78,10 +78,6 @@ public enum Syntax {
         throw new IllegalArgumentException("unknown format " + GoQuote.quote(id) + "; use one of " + names());
     }
 
-    public static @Nullable SyntaxError check(String key, byte[] value) {
-        return Formats.BY_EXTENSION.check(key, value);
-    }
-
     /**
      * Returns a value's first error, or {@code null}. Time and memory are linear in its size, which is still too much
      * for an event loop.

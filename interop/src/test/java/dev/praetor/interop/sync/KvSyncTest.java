@@ -275,6 +275,24 @@ final class KvSyncTest {
     }
 
     @Test
+    void selectsFormatsByPatternAndNamesUncheckedFiles() throws IOException {
+        shop.file("shop/data", "a: [5\n");
+        shop.file("javax.xml", "DEBUG\n");
+        assertThat(shop.sync("-format=json").assertSuccess())
+                .containsIgnoringWhitespaces("\"Unchecked\": [\"P/shop/data\"]");
+        assertThat(shop.failedPlan("-syntax=data=yaml")).contains("D/shop/data: invalid YAML");
+        assertThat(shop.failedPlan("-syntax=data")).contains("invalid -syntax", "PATTERN=FORMAT");
+
+        shop.file("empty.json", "");
+        shop.file("nginx.conf", "<<<<<<< HEAD\nhunter2\n=======\nhunter3\n>>>>>>> main\n");
+        assertThat(shop.failedPlan())
+                .contains("D/empty.json: invalid JSON", "D/nginx.conf")
+                .doesNotContain("hunter");
+        shop.sync("-yes", "-trim", "-syntax=*.json=none", "-syntax=*.conf=none").assertSuccess();
+        assertThat(shop.value("javax.xml")).isEqualTo("DEBUG");
+    }
+
+    @Test
     void serversEnforceKeyRules() throws IOException {
         SyncFixture ruled = new SyncFixture(agent, agent.url(), ROOT, shop.directory(), "ruled/");
         ruled.file("a", "1");

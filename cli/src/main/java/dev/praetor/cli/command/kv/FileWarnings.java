@@ -1,7 +1,6 @@
 package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.base.syntax.Syntax;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -18,6 +17,9 @@ final class FileWarnings {
 
     private static final Pattern LEFTOVER =
             Pattern.compile("(?i).*(~|\\.(bak|orig|rej|swp|tmp))|#.*#|thumbs\\.db|desktop\\.ini");
+
+    /** Independent of the checked formats, because a new format must not change the values that -trim stores. */
+    private static final Pattern DOCUMENT = Pattern.compile("(?i)\\.(json|ya?ml|properties|hcl)\\z");
 
     private enum Kind {
         LINE_ENDING("the line ending becomes part of the value. Use -trim to remove it"),
@@ -42,9 +44,9 @@ final class FileWarnings {
         return line == null ? value : Bytes.of(line);
     }
 
-    /** Returns the first line of a text file without a known extension if only blank lines follow, otherwise null. */
+    /** Returns the first line of a text file other than a document if only blank lines follow, otherwise null. */
     private static @Nullable String onlyLine(String name, Bytes value) {
-        String text = Syntax.of(name) == null ? ValueDiff.text(value) : null;
+        String text = DOCUMENT.matcher(name).find() ? null : ValueDiff.text(value);
         if (text == null) {
             return null;
         }
@@ -61,7 +63,7 @@ final class FileWarnings {
         if (line != null && !line.equals(line.stripTrailing())) {
             add(Kind.TRAILING_SPACE, shown);
         }
-        if (Syntax.of(name) == null && value.startsWith(Bytes.of("\ufeff"))) {
+        if (!DOCUMENT.matcher(name).find() && value.startsWith(Bytes.of("\ufeff"))) {
             add(Kind.BYTE_ORDER_MARK, shown);
         }
         if (isUtf16(value)) {

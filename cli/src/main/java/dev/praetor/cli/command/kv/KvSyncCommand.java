@@ -3,6 +3,8 @@ package dev.praetor.cli.command.kv;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.syntax.Formats;
+import dev.praetor.base.syntax.Syntax;
 import dev.praetor.cli.client.AclFiltering;
 import dev.praetor.cli.client.AclFiltering.Listing;
 import dev.praetor.cli.client.ClientException;
@@ -43,9 +45,12 @@ public final class KvSyncCommand implements Command {
             "exclude",
             "Pattern of files to skip, such as *.md or drafts/**. Their keys are not pruned. May be repeated.");
     private final Setting<Boolean> trim =
-            flags.bool("trim", "Removes the line ending from one-line files without a known extension.");
-    private final Setting<Boolean> validate =
-            flags.bool("validate", true, "Checks the syntax of changed JSON, YAML, properties and HCL files.");
+            flags.bool("trim", "Removes the line ending from one-line files, except JSON, YAML, properties and HCL.");
+    private final Setting<Boolean> validate = flags.bool("validate", true, "Checks the syntax of changed files.");
+    private final Setting<List<String>> syntax = flags.list(
+            "syntax",
+            "Selects the format of files as PATTERN=FORMAT, such as data=yaml. May be repeated. The formats are "
+                    + Syntax.names() + ".");
     private final Setting<String> message =
             flags.string("message", "", "Description to store in the history, such as a commit ID.");
     private final Setting<Duration> wait = flags.duration(
@@ -91,7 +96,7 @@ public final class KvSyncCommand implements Command {
         SourceDirectory source = SourceDirectory.scan(directory, ExcludedNames.of(exclude.get()));
         StoredKeys stored = read(client, prefix, terminal);
         SyncPlanner.Plan plan = new SyncPlanner(
-                        source, stored, new SyncPlanner.Options(prune.get(), trim.get(), validate.get()))
+                        source, stored, new SyncPlanner.Options(prune.get(), trim.get(), validate.get(), formats()))
                 .plan();
         List<KeyChange> changes = plan.changes();
         if (rollback.get() && changes.stream().mapToLong(KeyChange::undoSize).sum() > BatchLimits.MAX_BYTES) {
@@ -142,6 +147,14 @@ public final class KvSyncCommand implements Command {
             instances.confirm(listed, terminal);
         }
         return true;
+    }
+
+    private Formats formats() throws ClientException {
+        try {
+            return Formats.parse(syntax.get());
+        } catch (IllegalArgumentException e) {
+            throw new ClientException("invalid -syntax: " + e.getMessage());
+        }
     }
 
     private Rollout.Limits limits() {

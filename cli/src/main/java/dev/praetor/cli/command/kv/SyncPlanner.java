@@ -2,6 +2,7 @@ package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.syntax.Formats;
 import dev.praetor.base.syntax.Syntax;
 import dev.praetor.base.syntax.SyntaxError;
 import dev.praetor.cli.client.ClientException;
@@ -23,7 +24,7 @@ final class SyncPlanner {
     /** The syntax errors that one run lists. */
     private static final int MAX_LISTED = 20;
 
-    record Options(boolean prune, boolean trim, boolean validate) {}
+    record Options(boolean prune, boolean trim, boolean validate, Formats formats) {}
 
     /**
      * The differences between the directory and the keys.
@@ -84,10 +85,18 @@ final class SyncPlanner {
         }
         add(new KeyChange(stored.prefix() + name, before, value));
         warnings.check(name, source.show(name), value);
-        if (!options.validate() || Syntax.of(name) == null) {
+        checkSyntax(name, value.array());
+    }
+
+    private void checkSyntax(String name, byte[] value) {
+        boolean known = options.formats().of(name) != null;
+        if (!known || !options.validate()) {
             unchecked.add(stored.prefix() + name);
         }
-        SyntaxError error = options.validate() ? Syntax.check(name, value.array()) : null;
+        if (!options.validate()) {
+            return;
+        }
+        SyntaxError error = known ? options.formats().check(name, value) : Syntax.TEXT.check(value);
         if (error != null) {
             syntaxErrors.add(source.show(name) + ": " + error.message());
         }
@@ -110,7 +119,7 @@ final class SyncPlanner {
         int count = syntaxErrors.size();
         if (count > 0) {
             throw new ClientException(KeyFiles.count(count, "file") + (count == 1 ? " is" : " are")
-                    + " invalid. To skip this check, pass -validate=false.\n"
+                    + " invalid. To select another format or none, pass -syntax=PATTERN=FORMAT.\n"
                     + String.join("\n", syntaxErrors.subList(0, Math.min(count, MAX_LISTED)))
                     + (count > MAX_LISTED ? "\nand " + (count - MAX_LISTED) + " more" : ""));
         }
