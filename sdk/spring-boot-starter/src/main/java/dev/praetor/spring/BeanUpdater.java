@@ -1,8 +1,13 @@
 package dev.praetor.spring;
 
 import java.beans.PropertyDescriptor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +30,11 @@ final class BeanUpdater {
 
     private BeanUpdater() {}
 
-    static void update(Object bean, Object before, Object after) {
-        update(bean, before, after, MAX_DEPTH);
+    static void update(Object bean, Object before, Object after, UndoLog undo) {
+        update(bean, before, after, undo, MAX_DEPTH);
     }
 
-    private static void update(Object bean, Object before, Object after, int depth) {
+    private static void update(Object bean, Object before, Object after, UndoLog undo, int depth) {
         BeanWrapper target = PropertyAccessorFactory.forBeanPropertyAccess(bean);
         BeanWrapper old = PropertyAccessorFactory.forBeanPropertyAccess(before);
         BeanWrapper changed = PropertyAccessorFactory.forBeanPropertyAccess(after);
@@ -49,13 +54,44 @@ final class BeanUpdater {
             Object current = target.getPropertyValue(name);
             if (depth > 0 && current != null && oldValue != null && isNestedBean(newValue)) {
                 // Other objects may hold the nested bean, so it is updated instead of replaced.
-                update(current, oldValue, Objects.requireNonNull(newValue), depth - 1);
+                update(current, oldValue, Objects.requireNonNull(newValue), undo, depth - 1);
             } else if (writable) {
+                // A setter may copy into the collection that its getter has returned.
+                Object previous = Objects.deepEquals(current, oldValue) ? oldValue : current;
+                undo.add(() -> target.setPropertyValue(name, previous));
                 target.setPropertyValue(name, newValue);
             } else {
+                Object content = content(current);
+                undo.add(() -> replaceContent(current, content));
                 replaceContent(current, newValue);
             }
         }
+    }
+
+    /**
+     * Returns the changed properties that comparing two instances cannot reveal: those without a getter, and deleted
+     * ones in a static field, whose default has been overwritten.
+     */
+    static List<String> undetectable(Class<?> type, String prefix, Change change) {
+        List<String> names = new ArrayList<>();
+        for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(type)) {
+            Field field = ReflectionUtils.findField(type, property.getName());
+            if (field == null) {
+                continue;
+            }
+            PropertyNames bound = PropertyNames.of(List.of(prefix + "." + property.getName()));
+            boolean shared = Modifier.isStatic(field.getModifiers());
+            // The binder replaces a collection as a whole, so a shorter list does take effect.
+            boolean replaced = Collection.class.isAssignableFrom(field.getType())
+                    || field.getType().isArray();
+            change.differences().forEach((name, difference) -> {
+                boolean deleted = difference.after().text() == null && !(replaced && name.matches(".*\\[[1-9].*"));
+                if ((shared ? deleted : property.getReadMethod() == null) && bound.includes(name)) {
+                    names.add(name);
+                }
+            });
+        }
+        return names;
     }
 
     private static boolean isNestedBean(@Nullable Object value) {
@@ -68,8 +104,16 @@ final class BeanUpdater {
                 && Arrays.stream(type.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() == 0);
     }
 
+    /** Returns a copy of a map or collection for {@link #replaceContent}, or null for any other value. */
+    static @Nullable Object content(@Nullable Object value) {
+        if (value instanceof Map<?, ?> entries) {
+            return new LinkedHashMap<>(entries);
+        }
+        return value instanceof Collection<?> elements ? new ArrayList<>(elements) : null;
+    }
+
     @SuppressWarnings("unchecked") // Both values come from the same getter.
-    private static void replaceContent(@Nullable Object current, @Nullable Object value) {
+    static void replaceContent(@Nullable Object current, @Nullable Object value) {
         if (current instanceof Map<?, ?> entries && value instanceof Map<?, ?> replacement) {
             ((Map<Object, Object>) entries).putAll(replacement);
             entries.keySet().retainAll(replacement.keySet());

@@ -1,34 +1,38 @@
 package dev.praetor.spring;
 
+import static dev.praetor.spring.InvalidConfigException.rejectOnFailure;
+
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
-import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import reactor.core.publisher.Flux;
 
 /**
- * Tells Spring Cloud about an applied change, which recreates the {@code @RefreshScope} beans and Gateway's routes.
- * Thread-safe.
+ * Recreates Spring Cloud's {@code @RefreshScope} beans and Gateway's routes. Thread-safe.
  *
- * <p>A {@code RefreshEvent} would do that too, but it first loads all imports again, and then rebinds every
- * {@code @ConfigurationProperties} bean. The starter has already updated the environment and the application's beans.
- * Rebinding also does harm in Spring Cloud 2026.0, which resets each bean first: Gateway's discovery locator loses
- * its predicates, and one service receives all requests. So this rebinds only the bean with Gateway's routes.
+ * <p>Spring Cloud does not tell its caller whether a refresh worked. It only discards the beans, so that the next
+ * request fails to create them, and Gateway only logs an invalid route. So this class creates both itself.
+ *
+ * <p>It publishes no {@code RefreshEvent}, which would load all imports again and rebind every
+ * {@code @ConfigurationProperties} bean. The starter has already updated those. Rebinding also does harm in Spring Cloud
+ * 2026.0, which resets each bean first: Gateway's discovery locator loses its predicates, and one service receives all
+ * requests.
  */
-final class CloudRefresh implements ApplicationListener<PayloadApplicationEvent<ConfigChangedEvent>>, LiveProperties {
+final class CloudRefresh implements Refresh, LiveProperties {
 
-    private static final Log LOG = LogFactory.getLog(CloudRefresh.class);
+    private static final String ROUTE_LOCATOR = "routeDefinitionRouteLocator";
+    private static final Duration ROUTE_TIMEOUT = Duration.ofMinutes(1);
     private static final List<String> GATEWAY_PREFIXES =
             List.of("spring.cloud.gateway.server.webflux", "spring.cloud.gateway.server.webmvc");
     private static final List<String> GATEWAY_PROPERTIES = GATEWAY_PREFIXES.stream()
@@ -41,44 +45,70 @@ final class CloudRefresh implements ApplicationListener<PayloadApplicationEvent<
     /** The properties that the latest refresh has applied. */
     private volatile Predicate<String> refreshed = name -> false;
 
+    /** The beans that a refresh must be able to create. */
+    private volatile List<String> required = List.of();
+
     CloudRefresh(ConfigurableApplicationContext context, RefreshScope scope) {
         this.context = context;
         this.scope = scope;
     }
 
     @Override
-    public void onApplicationEvent(PayloadApplicationEvent<ConfigChangedEvent> event) {
-        Set<String> names = event.getPayload().names();
-        refreshed = findRefreshed();
+    public boolean reads(String prefix) {
+        return GATEWAY_PREFIXES.contains(prefix);
+    }
+
+    /** A lazy bean may never have worked, for example outside a request. Its failure says nothing about a change. */
+    @Override
+    public void prepare() {
+        required = scopedBeans().stream()
+                .filter(bean ->
+                        !context.getBeanFactory().getBeanDefinition(bean).isLazyInit() || canCreate(bean))
+                .toList();
+    }
+
+    private List<String> scopedBeans() {
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        return Stream.of(beans.getBeanDefinitionNames())
+                .filter(bean -> "refresh".equals(beans.getBeanDefinition(bean).getScope()))
+                .toList();
+    }
+
+    private boolean canCreate(String bean) {
         try {
-            try {
-                if (names.stream().anyMatch(PropertyNames.of(GATEWAY_PROPERTIES)::includes)) {
-                    context.getBeanProvider(ConfigurationPropertiesRebinder.class)
-                            .ifAvailable(this::rebindGateway);
-                }
-                // The rebinder ignores an event whose source is not the context.
-                context.publishEvent(new EnvironmentChangeEvent(this, names));
-            } finally {
-                scope.refreshAll();
-            }
-        } catch (RuntimeException failure) {
-            refreshed = name -> false;
-            // The message may quote a value.
-            LOG.warn("Spring Cloud failed to refresh its beans after a change to "
-                    + names + " ("
-                    + NestedExceptionUtils.getMostSpecificCause(failure)
-                            .getClass()
-                            .getName()
-                    + "). Check these values.");
+            context.getBean(bean);
+            return true;
+        } catch (BeansException failure) {
+            return false;
         }
     }
 
-    private void rebindGateway(ConfigurationPropertiesRebinder rebinder) {
-        for (String bean : context.getBeanNamesForAnnotation(ConfigurationProperties.class)) {
-            ConfigurationProperties bound = context.findAnnotationOnBean(bean, ConfigurationProperties.class, false);
-            if (bound != null && GATEWAY_PREFIXES.contains(bound.prefix())) {
-                rebinder.rebind(bean);
-            }
+    @Override
+    public void run(Set<String> names) {
+        refreshed = findRefreshed();
+        try {
+            // The rebinder ignores an event whose source is not the context.
+            rejectOnFailure(
+                    "A listener of EnvironmentChangeEvent",
+                    () -> context.publishEvent(new EnvironmentChangeEvent(this, names)));
+        } finally {
+            rejectOnFailure("Spring Cloud's refresh", scope::refreshAll);
+        }
+        for (String bean : required) {
+            rejectOnFailure("Creating the bean " + bean.replace("scopedTarget.", ""), () -> context.getBean(bean));
+        }
+        if (context.containsBean(ROUTE_LOCATOR)
+                && names.stream().anyMatch(PropertyNames.of(GATEWAY_PROPERTIES)::includes)) {
+            rejectOnFailure("Creating Gateway's routes", this::createReactiveRoutes);
+        }
+    }
+
+    /** The servlet Gateway keeps its routes in a {@code @RefreshScope} bean instead. */
+    private void createReactiveRoutes() {
+        Object locator = context.getBean(ROUTE_LOCATOR);
+        if (ReflectionUtils.invokeMethod(ClassUtils.getMethod(locator.getClass(), "getRoutes"), locator)
+                instanceof Flux<?> routes) {
+            routes.blockLast(ROUTE_TIMEOUT);
         }
     }
 
@@ -90,12 +120,10 @@ final class CloudRefresh implements ApplicationListener<PayloadApplicationEvent<
     private Predicate<String> findRefreshed() {
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
         List<String> prefixes = new ArrayList<>(GATEWAY_PROPERTIES);
-        for (String bean : beans.getBeanDefinitionNames()) {
-            if ("refresh".equals(beans.getBeanDefinition(bean).getScope())) {
-                ConfigurationProperties bound = beans.findAnnotationOnBean(bean, ConfigurationProperties.class, false);
-                if (bound != null) {
-                    prefixes.add(bound.prefix());
-                }
+        for (String bean : scopedBeans()) {
+            ConfigurationProperties bound = beans.findAnnotationOnBean(bean, ConfigurationProperties.class, false);
+            if (bound != null) {
+                prefixes.add(bound.prefix());
             }
         }
         InjectedValues values = new InjectedValues(beans);

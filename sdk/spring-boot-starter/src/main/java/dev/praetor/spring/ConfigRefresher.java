@@ -28,7 +28,7 @@ import org.springframework.context.SmartLifecycle;
  * Watches the imported keys while the application runs. Thread-safe.
  *
  * <p>It keeps three versions of each import apart. The <em>received</em> keys are whatever Praetor sent last. They
- * become the <em>accepted</em> keys, which are in the environment, if the application's classes accept them. A rejected
+ * become the <em>accepted</em> keys, which are in the environment, once a refresh with them has succeeded. A rejected
  * change is tried again with each later one, because a correction may be in another import. The keys that the
  * application <em>started with</em> are the only ones that all of its code has seen. So accepted keys enter the last
  * known copy only while none of their values waits for a restart.
@@ -187,45 +187,53 @@ final class ConfigRefresher implements SmartLifecycle {
                 changed.put(each.location(), keys);
             }
         }
-        try {
-            if (changed.isEmpty()) {
-                clearProblem();
-            } else if (!changed.equals(invalid)) {
-                apply(changed);
-            }
-        } finally {
-            if (follows) {
-                report();
-            }
+        if (changed.isEmpty()) {
+            clearProblem();
+        } else if (!changed.equals(invalid) && !decide(changed)) {
+            return;
+        }
+        if (follows) {
+            report();
         }
     }
 
+    /** Applies or rejects a change. Returns false if it must wait for another watch. */
     @GuardedBy("this")
-    private void apply(Map<Import, SortedMap<String, String>> changed) {
+    private boolean decide(Map<Import, SortedMap<String, String>> changed) {
         List<ImportedProperties> imports = new ArrayList<>();
         AppliedChange result;
         try {
+            LayoutDeletion deletion = new LayoutDeletion(accepted.values(), changed);
+            if (follows && deletion.isIncomplete(client.keys())) {
+                return false;
+            }
+            deletion.requireKeys();
             changed.forEach(
                     (location, keys) -> imports.add(ImportedProperties.of(location, keys, context.getEnvironment())));
             result = bindings.apply(imports);
-        } catch (InvalidConfigException reason) {
-            reject(changed, reason);
-            return;
-        } catch (RuntimeException | LinkageError unexpected) {
-            LOG.debug("Cannot check a configuration change", unexpected);
+        } catch (RuntimeException | LinkageError failure) {
             reject(
                     changed,
-                    new InvalidConfigException("Checking it failed with "
-                            + unexpected.getClass().getName() + ". The log level DEBUG shows the details."));
-            return;
+                    failure instanceof InvalidConfigException reason
+                            ? reason
+                            : InvalidConfigException.of("Checking the change", failure));
+            return true;
         }
+        accept(imports, result);
+        return true;
+    }
+
+    @GuardedBy("this")
+    private void accept(List<ImportedProperties> imports, AppliedChange result) {
         clearProblem();
         List<ImportedProperties> previous = new ArrayList<>();
         for (ImportedProperties each : imports) {
             previous.add(Objects.requireNonNull(accepted.put(each.location(), each)));
         }
         if (!result.change().names().isEmpty()) {
-            announce(result, changed.keySet().stream().map(Import::prefix).toList());
+            announce(
+                    result,
+                    imports.stream().map(each -> each.location().prefix()).toList());
         }
         if (started && pending == 0) {
             lastKnown.save(Copy.VALIDATED, accepted.values());
@@ -252,7 +260,7 @@ final class ConfigRefresher implements SmartLifecycle {
         problem = "";
     }
 
-    /** Tells the listeners, and then logs which properties have taken effect. */
+    /** Records and logs which properties have taken effect. */
     @GuardedBy("this")
     private void announce(AppliedChange result, List<String> prefixes) {
         Set<String> names = result.change().names();
@@ -260,10 +268,9 @@ final class ConfigRefresher implements SmartLifecycle {
                 new HashSet<>(result.needingRestart(startedWith.reads().names()));
         applied.incrementAndGet();
         try {
-            context.publishEvent(new ConfigChangedEvent(names));
             context.getBeanProvider(LiveProperties.class).forEach(each -> needingRestart.removeIf(each::isLive));
         } catch (RuntimeException failure) {
-            LOG.warn("A listener of ConfigChangedEvent failed, and later listeners were not called.", failure);
+            LOG.warn("A LiveProperties bean failed, so its properties count as needing a restart.", failure);
         }
         restart.update(result.change(), needingRestart, prefixes);
         Set<String> waiting = Set.copyOf(restart.names());

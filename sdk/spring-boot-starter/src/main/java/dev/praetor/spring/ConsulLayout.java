@@ -35,7 +35,8 @@ record ConsulLayout(Binder binder, boolean required) {
         for (String context : contexts()) {
             imports.addAll(imports(context, storage, Origin.CONVENTION));
             for (String profile : profiles) {
-                separators.forEach(each -> imports.addAll(imports(context + each + profile, storage, Origin.PROFILE)));
+                separators.forEach(
+                        each -> imports.addAll(imports(context + each + profile, storage, Origin.CONVENTION_PROFILE)));
             }
         }
         return imports.stream().distinct().toList();

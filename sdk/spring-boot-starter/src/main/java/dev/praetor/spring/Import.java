@@ -39,6 +39,7 @@ final class Import extends ConfigDataResource {
     enum Origin {
         NAMED,
         CONVENTION,
+        CONVENTION_PROFILE,
         PROFILE
     }
 
@@ -83,6 +84,11 @@ final class Import extends ConfigDataResource {
 
     boolean isRequired() {
         return required;
+    }
+
+    /** Returns whether this is one of the locations that a required {@code praetor-consul:} import stands for. */
+    boolean isInRequiredLayout() {
+        return required && (origin == Origin.CONVENTION || origin == Origin.CONVENTION_PROFILE);
     }
 
     /** Returns the keys of this import among those under its prefix. */

@@ -10,6 +10,8 @@ import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartingEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.DeferredLog;
 import org.springframework.context.ApplicationListener;
@@ -80,7 +82,9 @@ final class ImportLoader implements ApplicationListener<SpringApplicationEvent>,
         if (locations.isEmpty()) {
             return;
         }
-        PraetorProperties properties = Binder.get(environment).bindOrCreate("praetor", PraetorProperties.class);
+        PraetorProperties properties = Binder.get(environment)
+                .bindOrCreate(
+                        "praetor", Bindable.of(PraetorProperties.class), new UnrelatedVariables(BindHandler.DEFAULT));
         if (!properties.enabled()) {
             return;
         }

@@ -78,7 +78,7 @@ final class ImportResolver implements ConfigDataLocationResolver<Import>, Config
     @Override
     public ConfigData load(ConfigDataLoaderContext context, Import location) {
         List<ImportAnchor> anchor = List.of(new ImportAnchor(location));
-        return location.origin() == Origin.PROFILE
+        return location.origin() == Origin.PROFILE || location.origin() == Origin.CONVENTION_PROFILE
                 ? new ConfigData(anchor, ConfigData.Option.PROFILE_SPECIFIC)
                 : new ConfigData(anchor);
     }

@@ -31,14 +31,17 @@ record ImportedProperties(Import location, @Nullable SortedMap<String, String> k
      * @throws InvalidConfigException if a document is invalid, or a required import has no keys
      */
     static ImportedProperties of(Import location, SortedMap<String, String> keys, Environment environment) {
-        if (location.isRequired()
-                && location.origin() == Import.Origin.NAMED
-                && keys.keySet().stream().allMatch(key -> key.endsWith("/"))) {
+        if (location.isRequired() && location.origin() == Import.Origin.NAMED && !hasValues(keys)) {
             String missing = location.format() == Import.Format.TREE ? "are no keys under " : "is no key ";
             throw new InvalidConfigException(
                     "There " + missing + location.name() + ". Create one, or import optional:" + location + ".");
         }
         return new ImportedProperties(location, keys, new KeyConverter(location, environment).convert(keys));
+    }
+
+    /** Returns whether there is any key other than a folder. */
+    static boolean hasValues(@Nullable SortedMap<String, String> keys) {
+        return keys != null && keys.keySet().stream().anyMatch(key -> !key.endsWith("/"));
     }
 
     static boolean isImported(PropertySource<?> source) {

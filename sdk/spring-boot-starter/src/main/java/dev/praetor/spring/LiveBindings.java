@@ -1,5 +1,7 @@
 package dev.praetor.spring;
 
+import static dev.praetor.spring.InvalidConfigException.rejectOnFailure;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
@@ -8,10 +10,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
 import org.springframework.boot.context.properties.bind.BindException;
@@ -19,6 +24,7 @@ import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ScannedGenericBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
@@ -28,10 +34,20 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Applies a change to the environment and to the objects that are bound to it, completely or not at all. Thread-safe.
  *
- * <p>Rebinding the beans in place cannot do that: the binder stops at the first invalid value, after it has set the
- * others. So a change has two phases. The first binds a new instance of each affected class against a copy of the
- * environment, which runs all conversions and validations and modifies nothing. Only if that succeeds does the second
- * replace the property sources, publish the new instances to {@link Live} and copy their values into the JavaBeans.
+ * <p>A change has three phases:
+ *
+ * <ol>
+ *   <li>Bind a new instance of each affected class against a copy of the environment. This finds most invalid values
+ *       before the application sees them. Rebinding the beans in place would set some values and then stop.
+ *   <li>Replace the property sources, publish the new instances to {@link Live}, and copy their values into the
+ *       JavaBeans.
+ *   <li>Run each {@link Refresh} and the listeners of {@link ConfigChangedEvent}. This phase holds no lock here, because
+ *       it may wait for a thread that is creating a bean with a {@link Live}.
+ * </ol>
+ *
+ * <p>Every phase runs the application's code, so none can predict that the next will succeed. Each records its effects
+ * in an {@link UndoLog}. After a failure, that restores the previous values and repeats the steps of the third phase
+ * that had begun.
  */
 final class LiveBindings {
 
@@ -112,52 +128,111 @@ final class LiveBindings {
     }
 
     /**
-     * Replaces imports, which must be in order of precedence.
+     * Replaces imports, which must be in order of precedence. Calls must not overlap.
      *
-     * @throws InvalidConfigException if a value is invalid; nothing has changed then
+     * @throws InvalidConfigException if the application does not accept the change; it has its previous values then
      */
     AppliedChange apply(List<ImportedProperties> imports) {
+        UndoLog undo = new UndoLog();
+        InvalidConfigException reason;
+        try {
+            return apply(imports, undo);
+        } catch (InvalidConfigException invalid) {
+            reason = invalid;
+        } catch (BindException invalid) {
+            reason = PropertiesBinder.describe(invalid);
+        } catch (RuntimeException | LinkageError unexpected) {
+            reason = InvalidConfigException.of("Applying the change", unexpected);
+        }
+        throw undo.rollBack()
+                ? reason
+                : reason.followedBy("The previous values failed too, so the application may need a restart.");
+    }
+
+    private AppliedChange apply(List<ImportedProperties> imports, UndoLog undo) {
         // These may create lazy beans, which may wait for a thread that needs the lock.
+        refreshes().forEach(Refresh::prepare);
         Collection<ConfigurationPropertiesBean> beans =
                 ConfigurationPropertiesBean.getAll(context).values();
         InjectedValues values = new InjectedValues(context.getBeanFactory());
         SourceWrapper wrapper = new SourceWrapper(context);
-        return apply(imports.stream().map(each -> each.map(wrapper)).toList(), beans, values);
+        AppliedChange result =
+                bind(imports.stream().map(each -> each.map(wrapper)).toList(), beans, values, undo);
+        if (!result.change().names().isEmpty()) {
+            refresh(Set.copyOf(result.change().names()), undo);
+        }
+        return result;
     }
 
-    private synchronized AppliedChange apply(
-            List<ImportedProperties> imports, Collection<ConfigurationPropertiesBean> beans, InjectedValues values) {
+    private Stream<Refresh> refreshes() {
+        return context.getBeanProvider(Refresh.class).stream();
+    }
+
+    private void refresh(Set<String> names, UndoLog undo) {
+        List<Runnable> steps = List.of(
+                () -> refreshes().forEach(each -> each.run(names)),
+                () -> rejectOnFailure(
+                        "A listener of ConfigChangedEvent", () -> context.publishEvent(new ConfigChangedEvent(names))));
+        try {
+            for (Runnable step : steps) {
+                undo.addFinal(step);
+                step.run();
+            }
+        } catch (InvalidConfigException failure) {
+            throw failure.followedBy("Check " + names.stream().sorted().toList() + ".");
+        }
+    }
+
+    private synchronized AppliedChange bind(
+            List<ImportedProperties> imports,
+            Collection<ConfigurationPropertiesBean> beans,
+            InjectedValues values,
+            UndoLog undo) {
         ConfigurableEnvironment environment = context.getEnvironment();
         Change change = Change.of(environment, imports);
         Plan plan = new Plan();
-        try {
-            if (change.affects(LogLevels.PREFIX)) {
-                plan.update(LogLevels.PREFIX, logLevels.prepare(change));
+        if (change.affects(LogLevels.PREFIX)) {
+            plan.update(LogLevels.PREFIX, logLevels.prepare(change, undo));
+        }
+        Map<Holder, Object> previous = new HashMap<>();
+        for (Holder holder : holders.values()) {
+            previous.put(holder, holder.value);
+            String prefix = PropertiesBinder.settings(holder.target).prefix();
+            if (change.affects(prefix)) {
+                Object value = binder.create(holder.target, change, undo);
+                plan.update(prefix, () -> holder.value = value);
             }
-            for (Holder holder : holders.values()) {
-                String prefix = PropertiesBinder.settings(holder.target).prefix();
-                if (change.affects(prefix)) {
-                    Object value = binder.create(holder.target, change.after());
-                    plan.update(prefix, () -> holder.value = value);
-                }
+        }
+        for (ConfigurationPropertiesBean bean : beans) {
+            if (change.affects(bean.getAnnotation().prefix())) {
+                prepare(bean, change, plan, undo);
             }
-            for (ConfigurationPropertiesBean bean : beans) {
-                if (change.affects(bean.getAnnotation().prefix())) {
-                    prepare(bean, change, plan);
-                }
-            }
-        } catch (BindException invalid) {
-            throw PropertiesBinder.describe(invalid);
         }
         values.validate(change);
         imports.forEach(each -> warnAboutLostWrapper(each, environment));
+        List<ImportedProperties> installed = imports.stream()
+                .map(each -> new ImportedProperties(
+                        each.location(), null, each.installedIn(environment.getPropertySources())))
+                .toList();
+        undo.add(() -> restore(installed, previous));
         ImportedProperties.install(imports, environment.getPropertySources());
         plan.updates.forEach(Runnable::run);
         return new AppliedChange(change, PropertyNames.of(plan.live), PropertyNames.of(plan.fixed), values.fixed());
     }
 
+    private synchronized void restore(List<ImportedProperties> imports, Map<Holder, Object> values) {
+        ImportedProperties.install(imports, context.getEnvironment().getPropertySources());
+        values.forEach((holder, value) -> holder.value = value);
+        for (Holder holder : holders.values()) {
+            if (!values.containsKey(holder)) {
+                // It was first injected while the rejected values were in the environment.
+                holder.value = binder.create(holder.target, context.getEnvironment());
+            }
+        }
+    }
+
     /** Validates a change for a bean, and plans its update. Beans that cannot be updated are validated too. */
-    private void prepare(ConfigurationPropertiesBean bean, Change change, Plan plan) {
+    private void prepare(ConfigurationPropertiesBean bean, Change change, Plan plan, UndoLog undo) {
         Object instance = Objects.requireNonNull(bean.getInstance());
         Class<?> type = ClassUtils.getUserClass(instance);
         String prefix = bean.getAnnotation().prefix();
@@ -172,26 +247,37 @@ final class LiveBindings {
             plan.fixed.add(prefix);
             return;
         }
-        Object after = binder.create(target, change.after());
+        Object after = binder.create(target, change, undo);
         if (method == BindMethod.VALUE_OBJECT) {
             // Scanning creates a bean even for a record that the application reads only through Live.
             if (context.getBeanFactory().getDependentBeans(bean.getName()).length > 0) {
                 plan.fixed.add(prefix);
             }
-        } else if (type.getName().startsWith("org.springframework.")) {
+        } else if (type.getName().startsWith("org.springframework.")
+                && refreshes().noneMatch(each -> each.reads(prefix))) {
             plan.fixed.add(prefix);
         } else {
-            plan.update(prefix, () -> {
-                try {
-                    BeanUpdater.update(instance, before, after);
-                } catch (RuntimeException failure) {
-                    plan.fixed.add(prefix);
-                    LOG.warn("The bean " + bean.getName() + " rejected values that a new instance accepts, and may have"
-                            + " only some of them (" + failure.getClass().getName() + "). Inject Live<"
-                            + type.getSimpleName() + "> instead.");
-                }
-            });
+            plan.update(
+                    prefix,
+                    () -> rejectOnFailure(
+                            "Updating the bean " + bean.getName(),
+                            () -> BeanUpdater.update(instance, before, after, undo)));
+            // A library usually builds its objects from the bean once, so updating the bean proves nothing.
+            plan.fixed.addAll(
+                    isApplicationClass(bean.getName(), type)
+                            ? BeanUpdater.undetectable(type, prefix, change)
+                            : List.of(prefix));
         }
+    }
+
+    /** Returns whether a bean's class is under the application's package, or its component scan has found it. */
+    private boolean isApplicationClass(String bean, Class<?> type) {
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        return !AutoConfigurationPackages.has(beans)
+                || AutoConfigurationPackages.get(beans).stream()
+                        .anyMatch(root -> (type.getPackageName() + ".").startsWith(root + "."))
+                || (beans.containsBeanDefinition(bean)
+                        && beans.getBeanDefinition(bean) instanceof ScannedGenericBeanDefinition);
     }
 
     private @Nullable Object createIfPossible(Bindable<?> target, ConfigurableEnvironment environment) {

@@ -35,10 +35,13 @@ final class LogLevels {
      *
      * @throws BindException if a level is invalid
      */
-    Runnable prepare(Change change) {
+    Runnable prepare(Change change, UndoLog undo) {
         Map<String, LogLevel> after = levels(change.after());
         Map<String, LogLevel> before = levels(change.before());
-        return () -> context.getBeanProvider(LoggingSystem.class).ifUnique(system -> update(system, before, after));
+        return () -> context.getBeanProvider(LoggingSystem.class).ifUnique(system -> {
+            undo.add(() -> update(system, after, before));
+            update(system, before, after);
+        });
     }
 
     private void update(LoggingSystem system, Map<String, LogLevel> before, Map<String, LogLevel> after) {

@@ -41,6 +41,11 @@ public final class PraetorAutoConfiguration {
         return AddedProperties.KnownNames::new;
     }
 
+    @Bean
+    static ConfigurationPropertiesBindHandlerAdvisor praetorUnrelatedVariables() {
+        return UnrelatedVariables::new;
+    }
+
     /** Exists even if Praetor is disabled, so that {@link Live} can always be injected. */
     @Bean
     LiveBindings praetorLiveBindings(ConfigurableApplicationContext context) {

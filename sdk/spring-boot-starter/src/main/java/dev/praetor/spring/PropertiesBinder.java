@@ -73,6 +73,17 @@ final class PropertiesBinder {
     }
 
     /**
+     * Creates an object with the new values, and records how to undo the side effects of its setters.
+     *
+     * @throws BindException if a value is invalid
+     */
+    Object create(Bindable<?> target, Change change, UndoLog undo) {
+        undo.add(() -> create(target, change.before()));
+        return binder(change.after())
+                .bindOrCreate(settings(target).prefix(), target, new StaticFields(handler(target), undo));
+    }
+
+    /**
      * Converts the changed values that a JavaBean's setters would receive, without creating the bean.
      *
      * @throws BindException if a value has the wrong type

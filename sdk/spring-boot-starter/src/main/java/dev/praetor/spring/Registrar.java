@@ -154,14 +154,16 @@ final class Registrar implements ApplicationListener<AvailabilityChangeEvent<?>>
 
     /**
      * For a Service named {@code praetor}, Kubernetes sets {@code PRAETOR_PORT} and {@code PRAETOR_SERVICE_PORT} in every
-     * pod of the namespace. Spring reads the second as {@code praetor.service.port}, but it is the servers' port.
+     * pod of the namespace. Spring reads the second as {@code praetor.service.port}, but it is the servers' port. For a
+     * Service named {@code praetor-service}, it is a URL.
      */
     static @Nullable Integer configuredPort(ConfigurableEnvironment environment) {
         MutablePropertySources sources = new MutablePropertySources(environment.getPropertySources());
         PropertySource<?> variables = sources.get(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
         if (variables != null
-                && variables.getProperty("PRAETOR_PORT") instanceof String link
-                && link.endsWith(":" + variables.getProperty("PRAETOR_SERVICE_PORT"))) {
+                && variables.getProperty("PRAETOR_SERVICE_PORT") instanceof String port
+                && (UnrelatedVariables.isServiceLink(port)
+                        || String.valueOf(variables.getProperty("PRAETOR_PORT")).endsWith(":" + port))) {
             sources.remove(variables.getName());
         }
         return new Binder(

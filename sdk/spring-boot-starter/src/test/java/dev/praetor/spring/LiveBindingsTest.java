@@ -16,9 +16,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.validation.annotation.Validated;
@@ -89,7 +91,34 @@ final class LiveBindingsTest {
         }
     }
 
-    @EnableConfigurationProperties(Shop.class)
+    @ConfigurationProperties("legacy")
+    public static class Legacy {
+        private static final Map<String, String> LABELS = new HashMap<>();
+        private static int limit;
+        private int hidden;
+
+        public void setLimit(int value) {
+            limit = value;
+        }
+
+        public void setRegion(String value) {
+            region = value;
+        }
+
+        public void setHidden(int hidden) {
+            this.hidden = hidden;
+        }
+
+        public void setZoneCount(int ignored) {}
+
+        public Map<String, String> getLabels() {
+            return LABELS;
+        }
+    }
+
+    private static String region;
+
+    @EnableConfigurationProperties({Shop.class, Legacy.class})
     static class Beans {}
 
     private static final Import LOCATION = new Import("app/", false);
@@ -141,6 +170,69 @@ final class LiveBindingsTest {
         assertThat(shop)
                 .extracting("limit", "flags", "regions", "banner.text")
                 .containsExactly(10, Map.of(), List.of(), "none");
+    }
+
+    private List<String> needingRestart(String... keysAndValues) {
+        return bindings.apply(List.of(ImportedProperties.of(
+                        LOCATION, KeyConverterTest.keys(keysAndValues), context.getEnvironment())))
+                .needingRestart(PropertyNames.of(List.of()));
+    }
+
+    @Test
+    void rejectionRestoresStaticFields() {
+        Legacy.limit = 10;
+        apply("a.yml", "legacy: {region: eu}");
+
+        assertThatThrownBy(() -> apply("a.yml", "legacy: {labels: {a: b}, limit: -1, region: us, zoneCount: x}"))
+                .hasMessageContaining("legacy.zone-count");
+
+        assertThat(Legacy.limit).isEqualTo(10);
+        assertThat(Legacy.LABELS).isEmpty();
+        assertThat(region).isEqualTo("eu");
+    }
+
+    @Test
+    void valueThatDoesNotReachItsFieldNeedsARestart() {
+        assertThat(needingRestart("legacy/limit", "3")).isEmpty();
+        assertThat(needingRestart("legacy/hidden", "4")).containsExactly("legacy.hidden", "legacy.limit");
+        assertThat(Legacy.limit).isEqualTo(3);
+        assertThat(context.getBean(Legacy.class).hidden).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dev.praetor, 0", "dev.praetor.spring, 0", "dev.prae, 1", "com.example, 1"})
+    void classOutsideTheApplicationsPackageNeedsARestart(String root, int pending) {
+        AutoConfigurationPackages.register(context, root);
+
+        assertThat(needingRestart("shop/limit", "3")).hasSize(pending);
+        assertThat(shop.getLimit()).isEqualTo(3);
+    }
+
+    @Test
+    void failedListenerRejectsTheChangeAndSeesThePreviousValuesAgain() {
+        apply("shop/regions", "eu");
+        List<Integer> seen = new ArrayList<>();
+        context.addApplicationListener(event -> {
+            if (event instanceof PayloadApplicationEvent<?>) {
+                seen.add(bindings.live(Shop.class).get().getLimit());
+                if (shop.getLimit() == 3) {
+                    throw new IllegalStateException("hunter2");
+                }
+            }
+        });
+
+        assertThatThrownBy(
+                        () -> apply("pool/max", "7", "a.yml", "shop: {limit: 3, flags: {a: on}, banner: {text: hi}}"))
+                .hasMessageContainingAll("ConfigChangedEvent", "IllegalStateException", "shop.limit")
+                .hasMessageNotContainingAny("hunter2", "restart");
+
+        assertThat(seen).containsExactly(3, 10);
+        assertThat(pool.get().max()).isEqualTo(5);
+        assertThat(context.getEnvironment().resolvePlaceholders("${shop.regions} ${pool.max:none}"))
+                .isEqualTo("eu none");
+        assertThat(shop)
+                .extracting("limit", "flags", "regions", "banner.text")
+                .containsExactly(10, Map.of(), List.of("eu"), "none");
     }
 
     @Test

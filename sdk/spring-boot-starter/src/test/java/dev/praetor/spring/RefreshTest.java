@@ -11,22 +11,30 @@ import dev.praetor.client.ConfigReport;
 import dev.praetor.client.Keys;
 import dev.praetor.testing.PraetorServer;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** Changes the keys of a running application, and compares its log and its reports with the effect. */
 @Tag("slow")
@@ -151,6 +159,66 @@ final class RefreshTest {
             assertThat(context.getEnvironment().getProperty("retries")).isEqualTo("3");
             assertThat(change("retries", "3").status()).isEqualTo(APPLIED);
             assertThat(log).doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void consulLayoutMayLoseALocationButNotAllKeys() {
+        Map<String, String> all = Map.of("config/shop/a", "1", "config/application/b", "2");
+        keys.putAll(all);
+        try (ConfigurableApplicationContext context = TestApplication.run(
+                "spring.config.import=praetor-consul:", "spring.application.name=shop", "praetor.service.name=shop")) {
+            List<String> prefixes = List.of("config/shop/", "config/application/");
+            prefixes.forEach(RefreshTest::report);
+            keys.deleteAll("config/");
+            assertThat(prefixes).map(prefix -> report(prefix).status()).containsOnly(REJECTED);
+            assertThat(context.getEnvironment().resolvePlaceholders("${a} ${b}"))
+                    .isEqualTo("1 2");
+
+            keys.putAll(all);
+            assertThat(prefixes).map(prefix -> report(prefix).status()).containsOnly(APPLIED);
+            assertThat(context.getBean(TestApplication.class).events).isEmpty();
+
+            keys.deleteAll("config/application/");
+            assertThat(report("config/application/").status()).isEqualTo(APPLIED);
+            assertThat(context.getEnvironment().getProperty("b")).isNull();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "PRAETOR=/usr/bin/praetor SHOP=x PRAETOR_CONFIG=/etc PRAETOR_SERVICE=x PRAETOR_TLS=1 PRAETOR_LOGIN=x"
+                        + " PRAETOR_DISCOVERY=x",
+                "PRAETOR_PORT=tcp://127.0.0.1:1 PRAETOR_SERVICE_PORT=1 PRAETOR_SERVICE_HOST=x"
+                        + " PRAETOR_SERVICE_PORT_HTTP=1 PRAETOR_PORT_1_TCP=x",
+                "PRAETOR_SERVICE_PORT=tcp://127.0.0.1:1 PRAETOR_JAVA_HOME=/jdk PRAETOR_JAVA_OPTIONS=-ea"
+                        + " PRAETOR_SKIP_BUILD=1"
+            })
+    void unrelatedVariablesAreIgnored(String assignments) {
+        Map<String, Object> variables = new HashMap<>(Map.of("PRAETOR_SERVICE_NAME", "shop"));
+        Stream.of(assignments.split(" ", -1))
+                .map(each -> each.split("=", 2))
+                .forEach(each -> variables.put(each[0], each[1]));
+        StandardEnvironment environment = new StandardEnvironment();
+        String source = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        environment.getPropertySources().replace(source, new SystemEnvironmentPropertySource(source, variables));
+        keys.put("app/praetor/service/port", "80");
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(TestApplication.class)
+                .web(WebApplicationType.NONE)
+                .environment(environment)
+                .run("--spring.config.import=praetor:app/")) {
+            assertThat(limit(context)).isZero();
+            assertThat(Registrar.configuredPort(environment)).isEqualTo(80);
+            assertThat(change("praetor/discovery/exclude", "db").status()).isEqualTo(APPLIED);
+            assertThat(context.getBean(LiveBindings.class)
+                            .live(PraetorProperties.class)
+                            .get()
+                            .discovery()
+                            .exclude())
+                    .containsExactly("db");
+            assertThat(change("praetor/discovery/services/orders", "blue").status())
+                    .isEqualTo(REJECTED);
         }
     }
 

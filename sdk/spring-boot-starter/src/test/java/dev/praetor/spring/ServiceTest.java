@@ -171,12 +171,12 @@ final class ServiceTest {
                 assertThat(Stream.generate(() -> get(rest, "http://order_api/")).limit(4))
                         .containsOnly(selected.getValue());
             }
-            assertThat(context.getBean(MeterRegistry.class)
+            await().untilAsserted(() -> assertThat(context.getBean(MeterRegistry.class)
                             .get("praetor.config.changes")
                             .tag("result", "applied")
                             .functionCounter()
                             .count())
-                    .isEqualTo(2);
+                    .isEqualTo(2));
 
             client.request("PUT", "/v1/agent/service/register", """
                 {"Name": "busy", "Port": %d, "Check": {"TTL": "1h", "Status": "warning"}}\

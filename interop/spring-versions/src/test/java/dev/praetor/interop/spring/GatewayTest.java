@@ -9,11 +9,13 @@ import dev.praetor.client.Registration;
 import dev.praetor.client.Service;
 import dev.praetor.spring.LiveProperties;
 import dev.praetor.testing.PraetorTest;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.gateway.config.GatewayProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 
@@ -75,5 +77,16 @@ final class GatewayTest {
         assertThat(context.getBean("praetorCloudRefresh", LiveProperties.class)
                         .isLive("spring.cloud.gateway.server.webflux.routes[0].predicates[0]"))
                 .isTrue();
+
+        client.keys().put("app/application.yml", route("/v3").replace("Path=", "Paht="));
+        MeterRegistry meters = context.getBean(MeterRegistry.class);
+        await().until(() -> meters.get("praetor.config.invalid").gauge().value() == 1);
+        // Gateway finds a new service only if all of its routes are valid again.
+        applications.instance(client, Service.named("mail"), "mail");
+        awaitResponse(gateway, "/mail/inbox", "mail/inbox");
+        awaitResponse(gateway, "/v2/quote", "orders/v2/quote");
+
+        client.keys().put("app/application.yml", "unused: 1");
+        await().until(() -> context.getBean(GatewayProperties.class).getRoutes().isEmpty());
     }
 }
