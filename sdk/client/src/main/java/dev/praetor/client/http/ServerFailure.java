@@ -45,12 +45,12 @@ public final class ServerFailure extends IOException {
         if (response.status() != 500) {
             return response.status() > 500 || response.status() == 429;
         }
-        return switch (response.error()) {
-            case NO_LEADER, NO_SERVERS, UNAVAILABLE -> true;
-            case NO_PATH_TO_DATACENTER, INVALID_FILTER -> false;
-            default ->
-                !(response.isFromAgent() && VALIDATING.matcher(request.target()).matches());
-        };
+        AgentError error = response.error();
+        if (error == AgentError.NO_LEADER || error == AgentError.NO_SERVERS || error == AgentError.UNAVAILABLE) {
+            return true;
+        }
+        return error != AgentError.NO_PATH_TO_DATACENTER && error != AgentError.INVALID_FILTER
+                && !(response.isFromAgent() && VALIDATING.matcher(request.target()).matches());
     }
 
     /** Returns whether the agent is rate limiting. */

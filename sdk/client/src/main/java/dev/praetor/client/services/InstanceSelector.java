@@ -45,11 +45,10 @@ final class InstanceSelector {
             }
         }
         List<Load> candidates = reachable.isEmpty() ? all : reachable;
-        return switch (strategy) {
-            case ROUND_ROBIN -> candidates.get(Math.floorMod(counter.getAndIncrement(), candidates.size()));
-            case RANDOM -> byWeight(candidates);
-            case LEAST_IN_FLIGHT -> leastInFlight(candidates);
-        };
+        if (strategy == Balancing.ROUND_ROBIN) {
+            return candidates.get(Math.floorMod(counter.getAndIncrement(), candidates.size()));
+        }
+        return strategy == Balancing.RANDOM ? byWeight(candidates) : leastInFlight(candidates);
     }
 
     /** An instance keeps its count while it stays in the list, and restarts at 0 if it leaves and returns. */
