@@ -16,10 +16,13 @@ import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,6 +142,46 @@ final class ConfigReportsTest {
                             .contains("isLeader")
                             .doesNotContain("\"shop\"")));
         }
+    }
+
+    @Test
+    void failedListenerRejectsAValueAndTheLastKnownDataOmitsIt() {
+        Path saved = directory.resolve("saved");
+        try (TestAgent agent = TestAgent.dev(directory, List.of());
+                PraetorClient client = PraetorClient.builder()
+                        .addresses(agent.url())
+                        .lastKnown(saved)
+                        .build()) {
+            agent.put("/v1/agent/service/register", "{\"Name\": \"shop\"}");
+            agent.put("/v1/kv/app/zone", "UTC");
+            Configuration own = client.configuration("app").reportingAs("shop");
+            List<String> seen = new CopyOnWriteArrayList<>();
+            Watch<String> zone = own.watch("zone", "").onChange(value -> {
+                seen.add(value);
+                if (value.equals("hunter2")) {
+                    throw new IllegalArgumentException(value);
+                }
+            });
+            await().until(() -> !seen.isEmpty());
+            awaitReport(own, Status.APPLIED, "");
+
+            agent.put("/v1/kv/app/zone", "hunter2");
+            awaitReport(own, Status.REJECTED, "app/zone: a listener failed; see the application's log");
+            assertThat(zone.current()).isEqualTo("UTC");
+            assertThat(seen).containsExactly("UTC", "hunter2", "UTC");
+            // Another watch causes a write of the file that follows the rejection.
+            assertThat(client.keys().watch("marker").current()).isEmpty();
+            Path file = saved.resolve("praetor-last-known.json");
+            await().untilAsserted(() -> assertThat(file).content().contains("marker", base64("UTC")));
+
+            agent.put("/v1/kv/app/zone", "CET");
+            awaitReport(own, Status.APPLIED, "");
+            await().untilAsserted(() -> assertThat(file).content().contains(base64("CET")));
+        }
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test

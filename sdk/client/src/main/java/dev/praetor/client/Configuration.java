@@ -97,8 +97,9 @@ public interface Configuration {
 
     /**
      * Returns a view of this configuration that reports to the cluster whether its values are valid. A version of the
-     * keys is rejected if a {@link #bind}, {@link #watch} or {@link #get} of such a view rejects it, and applied
-     * otherwise. The token needs {@code service:write} on the instance.
+     * keys is rejected if a {@link #bind}, {@link #watch} or {@link #get} of such a view rejects it, or if one of
+     * their {@link Watch#onChange} listeners throws an exception; that watch then returns to its previous value. A version
+     * is applied once all listeners have returned. The token needs {@code service:write} on the instance.
      *
      * {@snippet lang = java :
      * Registration registered = client.services().register(Service.named("myapp").port(8080));

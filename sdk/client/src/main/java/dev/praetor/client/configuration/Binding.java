@@ -30,9 +30,19 @@ final class Binding<T> implements Decoder<T>, Visibility {
     private final @Nullable BindingReports reports;
 
     /** The index of the last response, and why it was rejected, without any value. Empty if it was accepted. */
-    private long index;
+    private long received;
 
     private String rejection = "";
+
+    /** The same for the last response that the listeners have finished with. */
+    private long index;
+
+    private String reason = "";
+
+    /** The watch's value, and the last one that its listeners accepted. */
+    private @Nullable T candidate;
+
+    private @Nullable T good;
 
     /** @param reports receives the outcome of each response; null for a binding that does not report */
     Binding(Settings settings, T defaults, @Nullable BindingReports reports) {
@@ -45,16 +55,43 @@ final class Binding<T> implements Decoder<T>, Visibility {
     @Override
     public T decode(AgentResponse response, Consumer<PraetorException> warnings) {
         rejection = settings.key() + ": invalid value; see the application's log";
-        try {
-            T value = read(response, warnings);
-            rejection = "";
-            return value;
-        } finally {
-            index = response.index();
-            if (reports != null && index != 0) {
-                reports.update(this);
-            }
+        received = response.index();
+        if (reports != null && received != 0) {
+            // The other bindings must not report this response before this one has an outcome.
+            reports.add(this);
         }
+        T value = read(response, warnings);
+        rejection = "";
+        candidate = value;
+        return value;
+    }
+
+    /** A binding that reports accepts a value only once its listeners have. Otherwise they get the previous one again. */
+    @Override
+    public @Nullable T onDelivered(boolean failed) {
+        if (reports == null) {
+            return null;
+        }
+        if (!failed) {
+            good = candidate;
+        } else if (rejection.isEmpty()) {
+            rejection = settings.key() + ": a listener failed; see the application's log";
+        }
+        if (good != null && !good.equals(candidate)) {
+            candidate = good;
+            return good;
+        }
+        index = received;
+        reason = rejection;
+        if (index != 0) {
+            reports.schedule();
+        }
+        return null;
+    }
+
+    @Override
+    public boolean isAccepted() {
+        return reports == null || (index == received && rejection.isEmpty());
     }
 
     long index() {
@@ -62,7 +99,7 @@ final class Binding<T> implements Decoder<T>, Visibility {
     }
 
     String rejection() {
-        return rejection;
+        return reason;
     }
 
     @Override

@@ -19,10 +19,8 @@ final class BindingReports {
         this.reporter = reporter;
     }
 
-    /** Notes that a binding has a new outcome. */
-    void update(Binding<?> binding) {
+    void add(Binding<?> binding) {
         bindings.add(binding);
-        schedule();
     }
 
     void remove(Binding<?> binding) {
@@ -31,8 +29,8 @@ final class BindingReports {
         }
     }
 
-    /** Waits until all bindings have seen the response. Otherwise "applied" could precede a rejection. */
-    private void schedule() {
+    /** Reports once all bindings have seen the response. Otherwise "applied" could precede a rejection. */
+    void schedule() {
         if (!scheduled) {
             scheduled = true;
             thread.after(Duration.ZERO, this::report);
@@ -51,7 +49,7 @@ final class BindingReports {
         }
         if (bindings.isEmpty()) {
             reporter.withdraw();
-        } else {
+        } else if (oldest != 0) {
             reporter.applied(oldest);
         }
     }

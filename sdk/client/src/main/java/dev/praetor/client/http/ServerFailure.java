@@ -49,8 +49,10 @@ public final class ServerFailure extends IOException {
         if (error == AgentError.NO_LEADER || error == AgentError.NO_SERVERS || error == AgentError.UNAVAILABLE) {
             return true;
         }
-        return error != AgentError.NO_PATH_TO_DATACENTER && error != AgentError.INVALID_FILTER
-                && !(response.isFromAgent() && VALIDATING.matcher(request.target()).matches());
+        return error != AgentError.NO_PATH_TO_DATACENTER
+                && error != AgentError.INVALID_FILTER
+                && !(response.isFromAgent()
+                        && VALIDATING.matcher(request.target()).matches());
     }
 
     /** Returns whether the agent is rate limiting. */

@@ -3,6 +3,7 @@ package dev.praetor.client.watch;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.http.AgentResponse;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the responses of one watch to its values. Called on the client thread. */
 public interface Decoder<T> {
@@ -13,6 +14,21 @@ public interface Decoder<T> {
      * @throws PraetorException to keep the previous value
      */
     T decode(AgentResponse response, Consumer<PraetorException> warnings);
+
+    /**
+     * Called after a response, once no {@code onChange} listener is running. May be called again for the same response.
+     *
+     * @param failed whether a listener threw an exception for the last value that it received
+     * @return a value to return to, or null to keep the current one
+     */
+    default @Nullable T onDelivered(boolean failed) {
+        return null;
+    }
+
+    /** Returns whether the last response may become the last known data. */
+    default boolean isAccepted() {
+        return true;
+    }
 
     /** Returns whether each response must have its exact index, and must arrive even if only that has changed. */
     default boolean needsIndex() {

@@ -103,6 +103,34 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
             decodingProblem = new UnreadableException("Cannot decode the agent's response: " + unexpected);
         }
         onRecovery();
+        settle();
+    }
+
+    /** Tells the decoder how the listeners have fared, unless one has yet to finish with the latest value. */
+    private void settle() {
+        boolean failed = false;
+        synchronized (this) {
+            if (ended) {
+                return;
+            }
+            for (WatchReader<T> reader : readers) {
+                if (reader instanceof LiveWatch<T>.Listener listener && latest != null && !fallbackRevoked) {
+                    if (listener.consumed != latest.sequence()) {
+                        return;
+                    }
+                    failed |= listener.failed;
+                }
+            }
+        }
+        T previous = decoder.onDelivered(failed);
+        if (previous != null) {
+            publish(previous, false);
+        }
+    }
+
+    @Override
+    public boolean isAccepted() {
+        return decoder.isAccepted();
     }
 
     @Override
@@ -251,13 +279,39 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
 
     @Override
     public Watch<T> onChange(Consumer<? super T> listener) {
-        add(new WatchReader<>(listeners, Long.MAX_VALUE) {
-            @Override
-            void consume(T next) {
-                listener.accept(next);
-            }
-        });
+        add(new Listener(listener));
         return this;
+    }
+
+    /** An {@link #onChange} listener, and its outcome for the last value. That is guarded by the watch. */
+    private final class Listener extends WatchReader<T> {
+        private final Consumer<? super T> consumer;
+        private long consumed;
+        private boolean failed;
+
+        Listener(Consumer<? super T> consumer) {
+            super(listeners, Long.MAX_VALUE);
+            this.consumer = consumer;
+        }
+
+        @Override
+        void consume(Numbered<T> next) {
+            boolean returned = false;
+            try {
+                consumer.accept(next.value());
+                returned = true;
+            } finally {
+                onConsumed(this, next.sequence(), !returned);
+            }
+        }
+    }
+
+    private void onConsumed(Listener listener, long sequence, boolean failed) {
+        synchronized (this) {
+            listener.consumed = sequence;
+            listener.failed = failed;
+        }
+        subscription.settle(this::settle);
     }
 
     private void add(WatchReader<T> reader) {

@@ -22,8 +22,8 @@ final class SubscriberReader<T> extends WatchReader<T> implements Flow.Subscript
     }
 
     @Override
-    void consume(T value) {
-        subscriber.onNext(value);
+    void consume(Numbered<T> value) {
+        subscriber.onNext(value.value());
     }
 
     @Override

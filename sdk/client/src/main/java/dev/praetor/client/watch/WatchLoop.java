@@ -63,6 +63,8 @@ public final class WatchLoop {
     /** The listeners that have not received {@link #latest}, because they are new or a permission is missing. */
     private final Set<WatchLoopListener> pendingListeners = new HashSet<>();
 
+    private @Nullable AgentResponse unsaved;
+
     /** The watched key or prefix, or null for other queries. */
     private final @Nullable String key;
 
@@ -78,7 +80,7 @@ public final class WatchLoop {
     /**
      * Creates an idle loop.
      *
-     * @param onChange receives each changed response
+     * @param onChange receives each changed response that the listeners accept
      */
     public WatchLoop(
             Agents agents, WatchQuery request, Backoff backoff, BiConsumer<WatchQuery, AgentResponse> onChange) {
@@ -340,11 +342,26 @@ public final class WatchLoop {
         timer = thread.after(rateLimiter.acquire(thread.nanoTime()), this::poll);
         boolean changed = !response.hasSameContent(latest) || !pendingListeners.isEmpty();
         latest = response;
+        unsaved = changed ? null : unsaved;
         notifyListeners(listener -> deliver(listener, response, missing));
         refreshed.complete(true);
         if (changed && pendingListeners.isEmpty()) {
-            onChange.accept(query, response);
+            unsaved = response;
+            save();
             agents.exchanges().metrics().report(metrics -> metrics.watchUpdated(query.name()));
+        }
+    }
+
+    /** Passes on the latest changed response, once every listener has accepted it. */
+    void save() {
+        for (WatchLoopListener listener : listeners) {
+            if (!listener.isAccepted()) {
+                return;
+            }
+        }
+        if (unsaved != null) {
+            onChange.accept(query, unsaved);
+            unsaved = null;
         }
     }
 

@@ -24,6 +24,11 @@ public interface WatchLoopListener {
     /** Called when the query succeeds again after a warning, even if its result has not changed. */
     default void onRecovery() {}
 
+    /** See {@link Decoder#isAccepted}. */
+    default boolean isAccepted() {
+        return true;
+    }
+
     /** See {@link Decoder#needsIndex}. */
     default boolean needsIndex() {
         return false;

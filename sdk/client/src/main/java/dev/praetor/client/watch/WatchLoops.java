@@ -59,6 +59,17 @@ public final class WatchLoops implements AutoCloseable {
             return current == null ? Duration.ZERO : current.outageDuration();
         }
 
+        /** Runs a task on the client thread, after which the listener may have accepted the latest response. */
+        void settle(Runnable task) {
+            agents.thread().execute(() -> {
+                task.run();
+                WatchLoop current = loop;
+                if (current != null) {
+                    current.save();
+                }
+            });
+        }
+
         /** Describes the most recent failure of the query. */
         String lastFailure() {
             WatchLoop current = loop;

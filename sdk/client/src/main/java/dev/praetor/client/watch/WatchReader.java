@@ -30,7 +30,7 @@ abstract class WatchReader<T> {
     }
 
     /** Consumes a value. Exceptions are logged. */
-    abstract void consume(T value);
+    abstract void consume(Numbered<T> value);
 
     /** Signals the end of the values. The reason is null if the watch was closed. */
     void finish(@Nullable PraetorException reason) {}
@@ -102,7 +102,7 @@ abstract class WatchReader<T> {
                 if (finished) {
                     finish(reason);
                 } else if (value != null) {
-                    consume(value.value());
+                    consume(value);
                 }
             } catch (RuntimeException error) {
                 LOG.log(System.Logger.Level.WARNING, "a listener failed", error);
