@@ -438,7 +438,8 @@ final class KvSyncTest {
                 .hasSize(unfit.size() + 1);
         assertThat(shop.directory().toFile().list()).containsExactly("db");
         assertThat(shop.directory().getParent().toFile().list()).hasSize(1);
-        assertThat(shop.sync("-prune").assertSuccess()).startsWith("- P/db\nNothing was changed");
+        assertThat(shop.sync("-prune").assertSuccess())
+                .startsWith("- P/db\n    (not UTF-8 text: 1 -> 0 bytes)\nNothing was changed");
         assertThat(export().output()).contains("the directory is not empty");
     }
 }

@@ -131,6 +131,7 @@ final class SyncOutput {
     void failed(String message) {
         json.put("Error", message);
         terminal.error().println("Error syncing: " + message);
+        terminal.error().flush();
     }
 
     void finish() {
