@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { DEFAULT_DENY, READER, ROOT } from '../data/access';
 import { instance, register } from '../data/catalog';
 import type { Agent } from '../support/Agent';
-import { checkAppearance } from '../support/appearance';
+import { checkAppearance, fitsInAllWidths } from '../support/appearance';
 import { expect, logIn, test } from '../support/test';
 
 const KEY = 'shop/application.yml';
@@ -118,6 +118,63 @@ test('a bad change shows its syntax error and its rejection, and is undone', asy
     await page.getByRole('link', { name: 'History' }).last().click();
     await expect(records(page)).toHaveText([/updated.*rollback · you/, /updated.*you/, /created.*token [\da-f]{8}/]);
     await expect(page.getByText('To see their names, your token needs acl:read.')).toBeVisible();
+});
+
+test('the overview leads to a rejected change, and Undo reverts only that change', async ({ page, launch }) => {
+    const agent = await launch({ node: 'server-1', configuration: DEFAULT_DENY, token: ROOT });
+    await agent.ready();
+    const sync = (message: string, Key: string, value: string) =>
+        agent.put(`/v1/praetor/sync?prefix=shop/&message=${encodeURIComponent(message)}`, {
+            Set: [{ Key, Value: btoa(value) }],
+        });
+    const pool = (size: number) => `{\n  "password": "hunter2",\n  "size": ${size}\n}\n`;
+    await sync('Add the pool', 'shop/settings.json', pool(20));
+    const nodes = ['app-01', 'app-02', 'app-03'];
+    const report = await startShop(agent, nodes);
+    await sync('4f2a91c Shrink the pool', 'shop/settings.json', pool(-1));
+    await sync('An unrelated change', 'shop/data', settings(20));
+    await Promise.all(nodes.map((node) => report(node, 'rejected', 'settings.json: size must be at least 1')));
+    await logInAsDeveloper(page, agent);
+
+    await page.goto(`${agent.url}/ui/dc1/kv/shop/?selected=shop/data`);
+    await page.getByRole('region', { name: 'Instances' }).getByRole('button', { name: 'Undo' }).click();
+    await expect(page.getByRole('dialog')).toContainText('shop/settings.json will be reverted');
+    await page.getByRole('button', { name: 'Cancel' }).click();
+    await page.getByRole('link', { name: 'Edit' }).click();
+    await expect(page.getByRole('note')).toContainText('This key comes from kv sync');
+    await editor(page).fill(settings('size: -1'));
+    await expect(page.getByRole('button', { name: /^Line 4, column \d+: / })).toBeVisible();
+    await fitsInAllWidths(page, 'rejected-editor');
+    await page.setViewportSize(DESKTOP);
+    await editor(page).fill(settings(20));
+    await expect(page.getByRole('button', { name: /^Line / })).toHaveCount(0);
+
+    await page.goto(`${agent.url}/ui/dc1/services`);
+    await expect(page.getByRole('main')).toContainText(/shop.*Passing.*Configuration rejected/);
+    await fitsInAllWidths(page, 'rejected-services');
+    await page.goto(`${agent.url}/ui/dc1/services/shop`);
+    const card = page.getByRole('region', { name: 'Configuration of shop' });
+    await expect(card.getByRole('button', { name: 'Undo' })).toBeVisible();
+    await fitsInAllWidths(page, 'rejected-service');
+
+    await page.goto(`${agent.url}/ui/dc1/overview`);
+    const verdict = page.getByRole('region', { name: 'Verdict' });
+    await expect(verdict).toContainText('1 service is rejecting a configuration change');
+    await expect(card).toContainText(/3\srejected.*4f2a91c Shrink the pool.*size must be at least 1/);
+    await checkAppearance(page, 'rejected-overview');
+    await page.setViewportSize(DESKTOP);
+    await card.getByRole('link', { name: 'shop/settings.json' }).click();
+    await expect(records(page).filter({ hasText: 'Shrink the pool' })).toBeVisible();
+    await page.goBack();
+    await card.getByRole('button', { name: 'Undo' }).click();
+    await expect(page.getByRole('dialog')).toContainText(/will be reverted.*"size": -1.*"size": 20/);
+    await expect(page.getByRole('dialog')).not.toContainText('hunter2');
+    await fitsInAllWidths(page, 'rejected-undo');
+    await page.getByRole('button', { name: 'Roll back 1 key' }).click();
+    await expect(card).toHaveCount(0);
+    await expect(verdict).not.toContainText('rejecting');
+    expect(await rawValue(agent, 'shop/settings.json')).toBe(pool(20));
+    expect(await rawValue(agent, 'shop/data')).toBe(settings(20));
 });
 
 test('reports stay hidden from a token that cannot read their keys', async ({ page, aclAgent: agent }) => {

@@ -17,7 +17,8 @@ export interface Report {
     readonly Pending: boolean;
 }
 
-export type ReportQuery = { readonly key: string } | { readonly node: string; readonly 'service-id': string };
+export type ReportQuery =
+    { readonly rejected: true } | { readonly key: string } | { readonly node: string; readonly 'service-id': string };
 
 /** The pages that show reports already have two blocking queries, so this polls. */
 const POLL_SECONDS = 2;
@@ -28,14 +29,24 @@ const UNAVAILABLE = [404, 501];
 const NONE: readonly Report[] = [];
 
 /** Follows the reports that cover a key, or those of an instance. There are none if they cannot be read. */
-export function useReports(query: ReportQuery, dc: string): readonly Report[] {
+export function useReports(query: ReportQuery, dc: string, seconds = POLL_SECONDS): readonly Report[] {
     const path = withQuery('/v1/praetor/config-reports', { ...query, dc });
     const [unavailable, setUnavailable] = useState<string | undefined>(undefined);
-    const { value, error } = usePolled<readonly Report[]>(unavailable === path ? undefined : path, POLL_SECONDS);
+    const { value, error } = usePolled<readonly Report[]>(unavailable === path ? undefined : path, seconds);
     useEffect(() => {
         if (error && UNAVAILABLE.includes(error.status)) {
             setUnavailable(path);
         }
     }, [error, path]);
     return value ?? NONE;
+}
+
+const REJECTIONS_POLL_SECONDS = 5;
+
+/** Whether an instance rejects the values that are stored now. */
+export const isRejecting = ({ Status, Pending }: Report) => Status === 'rejected' && !Pending;
+
+/** Follows the current rejections of a datacenter. */
+export function useRejections(dc: string): readonly Report[] {
+    return useReports({ rejected: true }, dc, REJECTIONS_POLL_SECONDS).filter(isRejecting);
 }

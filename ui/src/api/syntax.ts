@@ -1,4 +1,4 @@
-import { ApiError, read } from './client';
+import { ApiError, read, withQuery } from './client';
 import { pathOfKey } from './keyPaths';
 
 /** The agent's syntax check. It uses the same parsers as `kv sync` and key rules: /v1/praetor/kv-check. */
@@ -23,7 +23,7 @@ interface CheckResponse {
     readonly Reason: string;
 }
 
-const CHECKED = /\.(?:json|ya?ml|properties|hcl)$/i;
+const CHECKED = /\.(?:jsonc?|ya?ml|properties|hcl|toml|xml)$/i;
 
 /** Saving waits for the check, so it must not wait long. */
 const TIMEOUT_MS = 5_000;
@@ -33,9 +33,17 @@ const SKIPPED = [403, 413];
 
 export const hasCheckedSyntax = (key: string) => CHECKED.test(key);
 
-/** Never fails, because a value can be saved without the check. */
-export async function checkSyntax(key: string, value: Uint8Array, cancel?: AbortSignal): Promise<Verdict> {
-    const path = hasCheckedSyntax(key) && pathOfKey(key)?.replace('/v1/kv/', '/v1/praetor/kv-check/');
+/** Without a `chosen` format, the extension decides. Never fails, because a value can be saved without the check. */
+export async function checkSyntax(
+    key: string,
+    value: Uint8Array,
+    chosen?: string,
+    cancel?: AbortSignal,
+): Promise<Verdict> {
+    const path =
+        (chosen !== undefined || hasCheckedSyntax(key)) &&
+        key !== '' &&
+        pathOfKey(key)?.replace('/v1/kv/', '/v1/praetor/kv-check/');
     if (!path) {
         return 'skipped';
     }
@@ -43,8 +51,10 @@ export async function checkSyntax(key: string, value: Uint8Array, cancel?: Abort
         const timeout = AbortSignal.timeout(TIMEOUT_MS);
         const signal = cancel ? AbortSignal.any([cancel, timeout]) : timeout;
         const call = { method: 'POST', body: value, signal } as const;
-        const { Format, Valid, Line, Column, Reason } = (await read<CheckResponse>(path, call)).value;
-        const format = Format === 'properties' ? Format : Format.toUpperCase();
+        const { Format, Valid, Line, Column, Reason } = (
+            await read<CheckResponse>(withQuery(path, { format: chosen }), call)
+        ).value;
+        const format = ['properties', 'text'].includes(Format) ? Format : Format.toUpperCase();
         return Valid ? 'valid' : { format, line: Line, column: Column, text: Reason };
     } catch (error) {
         return error instanceof ApiError && SKIPPED.includes(error.status) ? 'skipped' : 'unavailable';

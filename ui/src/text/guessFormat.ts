@@ -4,6 +4,7 @@ import type { Format } from './languages';
 
 const ENDINGS: Readonly<Record<string, Format>> = {
     json: 'json',
+    jsonc: 'jsonc',
     yaml: 'yaml',
     yml: 'yaml',
     hcl: 'hcl',

@@ -12,6 +12,7 @@ function marked(text: string, format: Format): string[] {
 const SAMPLES: Record<Format, string> = {
     text: 'plain "text" 12 # no comment',
     json: '{"a\\"b": [1, -2.5e3, true], "c" : "d:e", "f": null}',
+    jsonc: '// a\n{"b": /* c\nd */ [1,]}',
     yaml: 'a: b # c\nlist:\n  - name: "x # y"\n    on: true\n    port: 8080\nscript: |\n  key: no\n\n  end\nlast: &anchor 1',
     hcl: 'service "web" { // c\n  port = 8080\n  text = <<EOT\n  a = 1\nEOT\n  /* b\n  c */ on = true\n}',
     toml: '[a.b]\nkey = "x" # c\ntext = """\na = 1\n""" \nday = 2026-01-02',

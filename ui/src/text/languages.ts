@@ -31,9 +31,18 @@ function words(list: string): Rule {
     return { match: new RegExp(`(?<![\\w.$-])(?:${list.replaceAll(' ', '|')})(?![\\w-])`), kind: 'word' };
 }
 
+const JSON_RULES: readonly Rule[] = [
+    { match: /"(?:[^"\\]|\\.)*"(?=\s*:)/, kind: 'name' },
+    DOUBLE,
+    NUMBER,
+    words('true false null'),
+    WORD,
+];
+
 const RULES = {
     text: [],
-    json: [{ match: /"(?:[^"\\]|\\.)*"(?=\s*:)/, kind: 'name' }, DOUBLE, NUMBER, words('true false null'), WORD],
+    json: JSON_RULES,
+    jsonc: [{ match: /\/\/.*/, kind: 'comment' }, { match: /\/\*/, kind: 'comment', end: /\*\// }, ...JSON_RULES],
     yaml: [
         HASH,
         {
@@ -141,6 +150,7 @@ export function rulesOf(format: Format): readonly Rule[] {
 export const FORMATS: readonly (readonly [Format, string])[] = [
     ['text', 'Plain text'],
     ['json', 'JSON'],
+    ['jsonc', 'JSONC'],
     ['yaml', 'YAML'],
     ['hcl', 'HCL'],
     ['toml', 'TOML'],

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { withQuery } from '../../api/client';
 import { useCauses } from '../../api/explain';
+import { useRejections } from '../../api/reports';
 import { FactRow } from '../../part/FactRow';
 import { Icon } from '../../part/Icon';
 import { Page } from '../../part/Page';
@@ -15,6 +16,8 @@ import { dashboardAddress } from '../../text/dashboard';
 import { ServiceHistory } from '../history/ObjectHistory';
 import { GATEWAY_TABS, MESH_TABS, type ServiceTab } from '../mesh/serviceTabs';
 import { NotFound } from '../NotFound';
+import { ReportStatus } from '../reports/InstanceReports';
+import { Rejections } from '../reports/Rejections';
 import { Flapping, Protected } from './Badges';
 import { dnsFact } from './dnsFact';
 import { HealthPolicies } from './HealthPolicies';
@@ -44,6 +47,7 @@ export function Service(): JSX.Element {
     const tags = useMemo(() => tagCounts(rows), [rows]);
     const failing = useMemo(() => rows.flatMap((row) => row.worst ?? []), [rows]);
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, service: name }), failing);
+    const rejections = useRejections(dc).filter(({ ServiceName }) => ServiceName.toLowerCase() === name.toLowerCase());
     const state = stateOf(rows.map(combinedHealth));
     const current = tab || 'instances';
     // A gateway without instances has no known kind, but its tab still shows its config entry.
@@ -64,6 +68,7 @@ export function Service(): JSX.Element {
                         <Status health={error || (isFiltered && state === 'passing') ? 'unknown' : state} />
                         {rows.some((row) => row.isFlapping) && <Flapping />}
                         {failing.length > 0 && <Protected service={name} />}
+                        <ReportStatus reports={rejections} />
                     </>
                 )
             }
@@ -79,6 +84,7 @@ export function Service(): JSX.Element {
                     <FactRow
                         facts={[['Passing', passingText(rows.map(combinedHealth))], dnsFact('service', name, dc)]}
                     />
+                    <Rejections reports={rejections} />
                     <Tabs
                         base={pathOf('services', name)}
                         current={current}

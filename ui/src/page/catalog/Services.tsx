@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
+import { useRejections } from '../../api/reports';
 import { FilteredByAcls } from '../../part/FilteredByAcls';
 import { type Column, List } from '../../part/List';
 import { Page } from '../../part/Page';
@@ -8,7 +9,7 @@ import { Choice, Search } from '../../part/Search';
 import { Status } from '../../part/Status';
 import { Tags } from '../../part/Tags';
 import { Visible } from '../../part/Visible';
-import { useParameter } from '../../route/router';
+import { useDatacenter, useParameter } from '../../route/router';
 import { causeOfService } from '../../text/checks';
 import { count } from '../../text/numbers';
 import { splitFilter } from '../../text/serverFilter';
@@ -58,29 +59,40 @@ const TAGS: Column<ServiceRow> = {
     cell: (service) => <Tags tags={service.tags} room={28} />,
 };
 
-const CAUSE: Column<ServiceRow> = {
+type IsRejecting = (service: ServiceRow) => boolean;
+
+const Rejected = () => <Status health="critical" label="Configuration rejected" />;
+
+const causeColumn = (isRejecting: IsRejecting): Column<ServiceRow> => ({
     name: 'Cause',
     width: 'minmax(0, 5fr)',
     cell: (service) => {
         const cause = service.findCause();
         return (
-            cause && (
-                <span class="soft" title={cause.Output}>
-                    <Visible text={causeOfService(cause)} />
-                </span>
-            )
+            <>
+                {isRejecting(service) && (
+                    <>
+                        <Rejected />{' '}
+                    </>
+                )}
+                {cause && (
+                    <span class="soft" title={cause.Output}>
+                        <Visible text={causeOfService(cause)} />
+                    </span>
+                )}
+            </>
         );
     },
-};
+});
 
 const HEALTHY_COLUMNS = [...COLUMNS, TAGS];
-const FAILING_COLUMNS = [...COLUMNS, CAUSE, TAGS];
 
-function detailOf(service: ServiceRow): JSX.Element {
+function detailOf(service: ServiceRow, isRejecting: boolean): JSX.Element {
     const cause = service.findCause();
     return (
         <>
             <Count {...service} /> passing
+            {isRejecting && ' · Configuration rejected'}
             {cause && (
                 <>
                     {' '}
@@ -153,7 +165,9 @@ export function Services(): JSX.Element {
             sources.some((each) => isFrom(row, each));
     }, [status, kind, source]);
     const shown = useRows({ rows, filter: rest, propertiesOf, orders: SERVICE_ORDERS, sort: sort[0], isWanted });
-    const hasFailures = rows?.some((row) => row.failures.length > 0);
+    const rejecting = new Set(useRejections(useDatacenter()).map(({ ServiceName }) => ServiceName));
+    const isRejecting: IsRejecting = ({ name, peer }) => !peer && rejecting.has(name);
+    const hasFailures = rows?.some((row) => row.failures.length > 0 || isRejecting(row));
     const total = rows?.filter((row) => isOfKind(row, '')).length;
     return (
         <Page title="Services">
@@ -172,9 +186,9 @@ export function Services(): JSX.Element {
                 <List
                     label="Services"
                     rows={shown}
-                    columns={hasFailures ? FAILING_COLUMNS : HEALTHY_COLUMNS}
+                    columns={hasFailures ? [...COLUMNS, causeColumn(isRejecting), TAGS] : HEALTHY_COLUMNS}
                     heightOnPhone={hasFailures ? 76 : 60}
-                    detailOnPhone={detailOf}
+                    detailOnPhone={(row) => detailOf(row, isRejecting(row))}
                     keyOf={keyOf}
                     to={servicePath}
                     sort={sort}

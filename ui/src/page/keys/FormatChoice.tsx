@@ -10,7 +10,7 @@ export function FormatChoice({ format, onChoose }: FormatChoiceProps): JSX.Eleme
     return (
         <select
             class="input key-format no-print"
-            aria-label="Syntax highlighting"
+            aria-label="Syntax"
             value={format}
             onChange={(event) => onChoose(event.currentTarget.value as Format)}
         >

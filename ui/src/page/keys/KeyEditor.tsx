@@ -1,9 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ApiError } from '../../api/client';
+import { isOfSync } from '../../api/history';
 import { changeKey } from '../../api/keyChanges';
 import { readKeys } from '../../api/keys';
 import type { KeyPair } from '../../api/records';
+import { useLastChange } from '../../api/useLastChange';
 import { Action } from '../../part/Action';
 import { notify, notifyError } from '../../part/notices';
 import { Page } from '../../part/Page';
@@ -42,6 +44,7 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
     const { base, before, flags, isChanged, resetTo } = draft;
     const [format, chooseFormat] = useFormat(name, before.text ?? '');
     const syntax = useSyntaxCheck(name, format, draft);
+    const lastChange = useLastChange(stored, datacenter);
     const [step, setStep] = useState<'edit' | 'review' | 'merge' | 'merged'>('edit');
     const [isSaving, setSaving] = useState(false);
     const [rejection, setRejection] = useState<ApiError | undefined>(undefined);
@@ -146,6 +149,12 @@ export function KeyEditor({ name, stored, isDeleted, expires }: KeyEditorProps):
             {expires && (
                 <p class="partial" role="note">
                     This key expires in <TimeLeft until={expires} />. Saving removes its TTL.
+                </p>
+            )}
+            {lastChange && isOfSync(lastChange) && (
+                <p class="partial" role="note">
+                    This key comes from <code>kv sync</code>. Change its file too, or the next sync will overwrite your
+                    edit.
                 </p>
             )}
             {hasSaved && !isDeleted && (

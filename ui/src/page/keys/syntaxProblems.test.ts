@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Verdict } from '../../api/syntax';
 import { textOf } from '../../text/bytes';
-import { problemOf, problemsIn, rangeOf } from './syntaxProblems';
+import { formatToCheck, problemOf, problemsIn, rangeOf } from './syntaxProblems';
 
 const at = (line: number, column: number) => ({ format: 'YAML', line, column, text: 'wrong' });
 
@@ -59,4 +59,16 @@ describe('checking many keys', () => {
         const values = Object.fromEntries(Array.from({ length: 50 }, (_, index) => [`${index}.yml`, 'unavailable']));
         expect(await run(values)).toEqual({ checked: ['0.yml', '1.yml', '2.yml'], invalid: [], isComplete: false });
     });
+});
+
+it.each([
+    ['config/shop/data', 'yaml', 'yaml'],
+    ['appsettings.json', 'jsonc', 'jsonc'],
+    ['job.hcl', 'text', 'text'],
+    ['a.properties', 'ini', undefined],
+    ['logging.level.org.json', 'json', undefined],
+    ['page.html', 'xml', undefined],
+    ['motd', 'text', undefined],
+] as const)('checks %s, shown as %s, as %s', (key, shown, checked) => {
+    expect(formatToCheck(key, shown, 'x')).toBe(checked);
 });

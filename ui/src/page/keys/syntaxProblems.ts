@@ -1,15 +1,30 @@
 import { hasCheckedSyntax, type SyntaxProblem, type Verdict } from '../../api/syntax';
 import { fromBase64 } from '../../text/bytes';
+import { guessFormat } from '../../text/guessFormat';
 import { findJsonError } from '../../text/json';
 import type { Change } from '../../text/keyTransactions';
 import type { Format } from '../../text/languages';
 
 /** Interprets the agent's syntax checks. Pure. */
 
-/**
- * The agent's verdict decides. Without one, a value that is shown as JSON is still checked here, which covers keys
- * without an extension.
- */
+const CHECKED: readonly Format[] = ['json', 'jsonc', 'yaml', 'hcl', 'toml', 'xml'];
+
+/** HTML is only highlighted as XML, and these files are HCL 2. */
+const OTHER_DIALECT = /\.(?:html|tf|tfvars|nomad)$/i;
+
+/** The agent's name for the format that the editor shows, or undefined if the key's extension decides. */
+export function formatToCheck(key: string, shown: Format, text: string | undefined): string | undefined {
+    const isByExtension = shown === guessFormat(key, '');
+    if (text === undefined || (isByExtension && (hasCheckedSyntax(key) || OTHER_DIALECT.test(key)))) {
+        return undefined;
+    }
+    if (CHECKED.includes(shown)) {
+        return shown;
+    }
+    return hasCheckedSyntax(key) || text.includes('<<<<<<<') ? 'text' : undefined;
+}
+
+/** The agent's verdict decides. Without one, a value that is shown as JSON is still checked here. */
 export function problemOf(verdict: Verdict, format: Format, text: string | undefined): SyntaxProblem | undefined {
     if (typeof verdict === 'object') {
         return verdict;

@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { checkSyntax, type SyntaxProblem } from '../../api/syntax';
 import { editedBytes } from '../../text/content';
 import type { Format } from '../../text/languages';
-import { problemOf } from './syntaxProblems';
+import { formatToCheck, problemOf } from './syntaxProblems';
 import type { Draft } from './useDraft';
 
 /** The debounce delay before validation, in milliseconds. */
@@ -29,7 +29,12 @@ export function useSyntaxCheck(key: string, format: Format, { content, text }: D
         const outdated = new AbortController();
         let pending: ReturnType<SyntaxCheck['verify']> | undefined;
         const run: SyntaxCheck['verify'] = async () => {
-            const verdict = await checkSyntax(key, editedBytes(content, text), outdated.signal);
+            const verdict = await checkSyntax(
+                key,
+                editedBytes(content, text),
+                formatToCheck(key, format, text),
+                outdated.signal,
+            );
             if (outdated.signal.aborted) {
                 return 'outdated';
             }

@@ -3,6 +3,7 @@ import { useMemo } from 'preact/hooks';
 import { withQuery } from '../../api/client';
 import { useLive } from '../../api/live';
 import type { Peering } from '../../api/peering';
+import { useRejections } from '../../api/reports';
 import { useOutage } from '../../api/useOutage';
 import { usePolled } from '../../api/usePolled';
 import { Page } from '../../part/Page';
@@ -11,6 +12,7 @@ import { useDatacenter } from '../../route/router';
 import { useSession } from '../../session/useSession';
 import { settings } from '../../settings';
 import { useServices } from '../catalog/useServices';
+import { Rejections } from '../reports/Rejections';
 import { Backups } from './Backups';
 import { Datacenters } from './Datacenters';
 import { Doctor, type Finding } from './Doctor';
@@ -45,6 +47,7 @@ function Content(): JSX.Element {
     const listsPeers = dc === settings.datacenter && access.value?.readsPeerings;
     const peers = usePolled<readonly Peering[]>(listsPeers ? '/v1/peerings' : undefined, 5).value ?? [];
     const failingPeerings = peers.filter(({ State }) => State === 'FAILING').length;
+    const rejections = useRejections(dc);
     const issues = useMemo(() => rows && checks && issuesOf(checks, rows), [rows, checks]);
     const coverage = access.value && coverageOf(access.value, isFiltered);
     const unhealthyServers = Object.values(autopilot.value?.Servers ?? {}).filter((server) => !server.Healthy).length;
@@ -61,6 +64,7 @@ function Content(): JSX.Element {
                 unhealthyServers,
                 doctorFailures: hasOutage ? 0 : doctorFailures,
                 failingPeerings,
+                rejectingServices: new Set(rejections.map(({ ServiceName }) => ServiceName)).size,
             },
         error,
     );
@@ -94,6 +98,7 @@ function Content(): JSX.Element {
                                 <IssueList issues={issues} />
                             </>
                         )}
+                        <Rejections reports={rejections} />
                     </section>
                     {checks && coverage && coverage !== 'none' && (
                         <HealthChart checks={checks} isPartial={coverage !== 'all'} />

@@ -21,6 +21,8 @@ export interface Report {
     readonly doctorFailures?: number;
     /** The number of peerings whose connection is down, if known. */
     readonly failingPeerings?: number;
+    /** The number of services with an instance that rejects its configuration, if known. */
+    readonly rejectingServices?: number;
 }
 
 export interface Verdict {
@@ -62,6 +64,7 @@ export function verdictOf(report: Report | undefined, error: ApiError | undefine
         ['critical', nodes('critical'), 'node', 'failing'],
         ['critical', report.failingPeerings ?? 0, 'peering', 'failing'],
         ['critical', report.doctorFailures ?? 0, 'doctor check', 'failing'],
+        ['warning', report.rejectingServices ?? 0, 'service', 'rejecting a configuration change'],
         ['warning', services('warning'), 'service', 'reporting warnings'],
         ['warning', nodes('warning'), 'node', 'reporting warnings'],
         ['maintenance', nodes('maintenance'), 'node', 'in maintenance'],

@@ -14,6 +14,8 @@ interface ReportListProps {
     readonly subject: (report: Report) => JSX.Element;
     /** Shown at the right of the heading. */
     readonly action?: ComponentChildren;
+    /** Shown below the heading. */
+    readonly note?: ComponentChildren;
 }
 
 const STATES: Readonly<Record<Outcome, State>> = {
@@ -28,7 +30,7 @@ const FIRST_ROWS = 4;
 const MORE_ROWS = 100;
 
 /** Configuration reports with their reasons, under a summary. */
-export function ReportList({ title, rows, subject, action }: ReportListProps): JSX.Element {
+export function ReportList({ title, rows, subject, action, note }: ReportListProps): JSX.Element {
     const [shown, setShown] = useState(FIRST_ROWS);
     const list = useRef<HTMLUListElement>(null);
     // The button is below the new rows, or gone, so the keyboard continues at the first of them.
@@ -48,6 +50,7 @@ export function ReportList({ title, rows, subject, action }: ReportListProps): J
                 </p>
                 {action}
             </header>
+            {note}
             <ul ref={list}>
                 {rows.slice(0, shown).map(({ report, outcome }) => (
                     <li key={JSON.stringify([report.Node, report.ServiceID, report.Prefix])}>

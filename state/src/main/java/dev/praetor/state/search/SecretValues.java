@@ -14,7 +14,7 @@ public final class SecretValues {
 
     public static final String MASK = "••••••••";
 
-    private static final String WORD = "(?:passw(?:or)?d|passphrase|secret|token|credential"
+    private static final String WORD = "(?:passw(?:or)?d|passphrase|secret|token|credential|requirepass|masterauth"
             + "|(?:api|access|private|encryption|signing|license|master)[-_.]?key"
             + "|(?<![a-z])(?:pass|pwd|pw|encrypt)(?![a-z]))";
 
@@ -26,9 +26,14 @@ public final class SecretValues {
     private static final String VENDOR_PREFIX =
             "\\b(?:AKIA|gh[pousr]_|glpat-|xox[abp]-|[sr]k_live_|hvs\\.|eyJ)[\\w-]{12}";
 
+    /** Follows a secret's name if the name is itself a value, as in {@code name="password" value=}. */
+    private static final String VALUE_FIELD = "(?:\\s{1,200}+\\w{1,20}+=\"[^\"]{0,100}+\"){0,3}[,\\s]{1,200}+[\"']?value[\"']?";
+
     /** Every repetition is bounded, so matching takes linear time. */
     private static final Pattern CONTENT = Pattern.compile(
-            WORD + "[\\w.-]{0,40}+[\\\\\"']{0,2}+[ \\t]{0,40}+[:=>{]"
+            WORD + "[\\w.-]{0,40}+[\\\\\"']{0,2}+(?:" + VALUE_FIELD + ")?[ \\t]{0,40}+[:=>{]"
++ "|@(?:tcp|unix)\\("
++ "|(?:requirepass|masterauth)[\"',]{0,2}+[ \\t]"
                     + "|://[^\\s:/@]{0,100}+:[^\\s@]{1,200}+@"
                     + "|PRIVATE KEY"
                     + "|(?-i:" + VENDOR_PREFIX + ")",
