@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.doctor.Doctor.Fix;
 import dev.praetor.model.doctor.Problem;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +103,37 @@ final class SettingsDoctorTest {
                     .contains("400", "invalid JSON");
             s2.doctor().prepare("kv", "put", "shop/a.json", "{}");
             invalid.clears();
+        }
+    }
+
+    @Test
+    @Cures(Problem.CONFIG_REJECTED)
+    void namesTheServiceThatRejectsItsConfiguration() throws Exception {
+        try (Node node = new Node(directory, "s1", "127.0.0.1");
+                HttpClient http = HttpClient.newHttpClient()) {
+            node.dev().start();
+            node.doctor().prepare("services", "register", "-name=shop");
+            node.doctor().prepare("kv", "put", "shop/size", "none");
+            URI api = URI.create("http://127.0.0.1:" + node.port("http") + "/v1/");
+            String index = http.send(
+                            HttpRequest.newBuilder(api.resolve("kv/shop/?recurse"))
+                                    .build(),
+                            BodyHandlers.discarding())
+                    .headers()
+                    .firstValue("X-Consul-Index")
+                    .orElseThrow();
+            String report = "{\"ServiceID\": \"shop\", \"Prefix\": \"shop/\", \"Status\": \"rejected\", \"Index\": "
+                    + index + "}";
+            HttpRequest put = HttpRequest.newBuilder(api.resolve("praetor/config-reports"))
+                    .PUT(HttpRequest.BodyPublishers.ofString(report))
+                    .build();
+            assertThat(http.send(put, BodyHandlers.ofString()).body()).startsWith("true");
+
+            Fix rejected = node.doctor().finds(Problem.CONFIG_REJECTED, "Correct the values");
+            assertThat(rejected.message())
+                    .isEqualTo("1 instance of \"shop\" rejected the configuration under \"shop/\"");
+            node.doctor().prepare("kv", "put", "shop/size", "5");
+            rejected.clears();
         }
     }
 

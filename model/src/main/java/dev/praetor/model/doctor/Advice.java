@@ -67,6 +67,9 @@ public record Advice(Situation situation) {
             case STORE_FILLING, STORE_FULL -> makeRoom(names);
             case PREFIX_FULL -> write("Delete keys under the prefix, or raise its max_bytes in key_rules and reload");
             case INVALID_VALUES -> write("Correct or delete the invalid values");
+            case CONFIG_REJECTED ->
+                write("Correct the values, or undo the change on the web UI's overview. That page and kv status show"
+                        + " the reasons");
             case HISTORY_DOMINATED ->
                 subjects.isEmpty()
                         ? "Repeat this check with a token that may list all keys"

@@ -33,6 +33,7 @@ public record Finding(
             "disk",
             "store",
             "keys",
+            "app-config",
             "history",
             "replicas",
             "gc",

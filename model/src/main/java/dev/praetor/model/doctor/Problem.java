@@ -58,6 +58,7 @@ public enum Problem {
     STORE_FILLING("store", "warn"),
     PREFIX_FULL("keys", "warn"),
     INVALID_VALUES("keys", "warn"),
+    CONFIG_REJECTED("app-config", "warn"),
     LONG_GC_PAUSE("gc", "warn"),
     /** The voters that do not respond. */
     VOTERS_DOWN("quorum", "warn"),

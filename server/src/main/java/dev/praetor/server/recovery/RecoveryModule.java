@@ -196,6 +196,8 @@ public final class RecoveryModule implements ServerModule {
                 context.settings().acl().keyList());
         observed.add(keys.store(context.quota().usage()));
         observed.addAll(keys.rules(prefixes, invalidValues));
+        RejectedConfigCheck.of(context.consensus().snapshot(), permissions.authorizer())
+                .ifPresent(observed::add);
         observed.addAll(LeaderChecks.of(context));
         GatewayCertificates.check(
                         context.consensus().snapshot(),

@@ -29,13 +29,17 @@ import java.util.Objects;
  * Lists reports by service, node, service ID and prefix. The fields are those of {@link
  * dev.praetor.model.report.ReportListRequest}.
  */
-public record ListReports(String prefix, boolean isKey, String node, String serviceId)
+public record ListReports(String prefix, boolean isKey, String node, String serviceId, boolean onlyRejected)
         implements Query<List<InstanceReport>> {
 
     private static final Comparator<InstanceReport> ORDER = Comparator.comparing(InstanceReport::serviceName)
             .thenComparing(InstanceReport::node)
             .thenComparing(InstanceReport::serviceId)
             .thenComparing(InstanceReport::prefix);
+
+    public ListReports(String prefix, boolean isKey, String node, String serviceId) {
+        this(prefix, isKey, node, serviceId, false);
+    }
 
     @Override
     public Indexed<List<InstanceReport>> run(StateSnapshot snapshot) {
@@ -66,6 +70,12 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
                             .toList()
                     : ReportStateModule.ofInstance(snapshot, node, serviceId);
         }
+        if (onlyRejected) {
+            return snapshot.table(ReportStateModule.REPORTS)
+                    .rows(ReportStateModule.REJECTIONS)
+                    .prefix(new byte[0])
+                    .toList();
+        }
         OrderedTree<StoredReport> byPrefix =
                 snapshot.table(ReportStateModule.REPORTS).rows(ReportStateModule.BY_PREFIX);
         List<StoredReport> rows = new ArrayList<>();
@@ -84,6 +94,7 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
 
     private boolean matches(ConfigReport report) {
         return (prefix.startsWith(report.prefix()) || (!isKey && report.prefix().startsWith(prefix)))
+                && (!onlyRejected || report.status().equals(ConfigReport.REJECTED))
                 && (serviceId.isEmpty() || Names.same(serviceId, report.serviceId()));
     }
 

@@ -43,8 +43,8 @@ public final class ReportStateModule {
             .name(row.report().serviceId())
             .build());
 
-    /** Only the rejections, so that metrics need not read the other reports. */
-    private static final Index<StoredReport> REJECTIONS =
+    /** Only the rejections, so that metrics and the overview need not read the other reports. */
+    static final Index<StoredReport> REJECTIONS =
             REPORTS.index(row -> row.report().status().equals(ConfigReport.REJECTED) ? key(row.report()) : null);
 
     /** Stores or withdraws a report, and returns one of the outcomes in {@link ReportWrite}. */

@@ -27,13 +27,14 @@ public final class SecretValues {
             "\\b(?:AKIA|gh[pousr]_|glpat-|xox[abp]-|[sr]k_live_|hvs\\.|eyJ)[\\w-]{12}";
 
     /** Follows a secret's name if the name is itself a value, as in {@code name="password" value=}. */
-    private static final String VALUE_FIELD = "(?:\\s{1,200}+\\w{1,20}+=\"[^\"]{0,100}+\"){0,3}[,\\s]{1,200}+[\"']?value[\"']?";
+    private static final String VALUE_FIELD =
+            "(?:\\s{1,200}+\\w{1,20}+=\"[^\"]{0,100}+\"){0,3}[,\\s]{1,200}+[\"']?value[\"']?";
 
     /** Every repetition is bounded, so matching takes linear time. */
     private static final Pattern CONTENT = Pattern.compile(
             WORD + "[\\w.-]{0,40}+[\\\\\"']{0,2}+(?:" + VALUE_FIELD + ")?[ \\t]{0,40}+[:=>{]"
-+ "|@(?:tcp|unix)\\("
-+ "|(?:requirepass|masterauth)[\"',]{0,2}+[ \\t]"
+                    + "|@(?:tcp|unix)\\("
+                    + "|(?:requirepass|masterauth)[\"',]{0,2}+[ \\t]"
                     + "|://[^\\s:/@]{0,100}+:[^\\s@]{1,200}+@"
                     + "|PRIVATE KEY"
                     + "|(?-i:" + VENDOR_PREFIX + ")",

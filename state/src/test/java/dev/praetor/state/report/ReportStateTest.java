@@ -66,6 +66,8 @@ final class ReportStateTest {
         queries.add(new ListReports("", false, "BETA", ""));
         queries.add(new ListReports("a/", false, "beta", "two"));
         queries.add(new ListReports("", false, "", "Two"));
+        queries.add(new ListReports("a/", false, "", "", true));
+        queries.add(new ListReports("", false, "beta", "", true));
         int ended = 0;
         for (int step = 0; step < 1_500; step++) {
             StateSnapshot before = machine.snapshot();
@@ -122,6 +124,7 @@ final class ReportStateTest {
 
     private static boolean selects(ListReports query, InstanceReport row) {
         return (row.follows(query.prefix()) || (!query.isKey() && row.prefix().startsWith(query.prefix())))
+                && (!query.onlyRejected() || row.isRejected())
                 && (query.node().isEmpty() || query.node().equalsIgnoreCase(row.node()))
                 && (query.serviceId().isEmpty() || query.serviceId().equalsIgnoreCase(row.serviceId()));
     }
