@@ -83,7 +83,7 @@ public enum Syntax {
      * for an event loop.
      */
     public @Nullable SyntaxError check(byte[] value) {
-        byte[] bytes = TextDecoder.withoutMark(value);
+        byte[] bytes = isUtf16(value) ? value : TextDecoder.withoutMark(value);
         SyntaxError error = this == TEXT || this == NONE ? null : parse(bytes);
         // These three can take conflict markers for content. In the others, markers that parse are quoted text.
         boolean mayConflict = error != null || this == TEXT || this == PROPERTIES || this == YAML;
