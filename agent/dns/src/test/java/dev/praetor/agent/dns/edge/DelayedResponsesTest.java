@@ -7,6 +7,7 @@ import java.net.DatagramSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ final class DelayedResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"web.service.silent.consul", "silent.query.consul"})
+    @Tag("slow")
     void aSilentDestinationTakesHalfOfTheSlotsAndNotTheConnection(String name) throws Exception {
         int share = QuerySlots.MAX_READS / 2;
         try (TestDns dns = start();
