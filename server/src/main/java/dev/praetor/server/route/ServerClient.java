@@ -54,15 +54,31 @@ public final class ServerClient {
     private final CallTimes times;
     private final Clock clock;
     private final Predicate<String> isWithheld;
-    private final DecodedResponseCache replies = new DecodedResponseCache();
+    private final DecodedResponseCache replies;
 
     public ServerClient(CallClient client, Destination destination, CallTimes times, Clock clock) {
-        this(client, destination, times, clock, _ -> false);
+        this(client, destination, times, clock, _ -> false, new DecodedResponseCache());
     }
 
-    /** @param isWithheld selects the tokens to remove from requests */
-    public ServerClient(
-            CallClient client, Destination destination, CallTimes times, Clock clock, Predicate<String> isWithheld) {
+    /**
+     * Returns a factory of clients that share one response cache, so that its size does not grow with their number.
+     *
+     * @param isWithheld selects the tokens to remove from requests
+     */
+    public static Function<Destination, ServerClient> sharingCache(
+            CallClient client, CallTimes times, Clock clock, Predicate<String> isWithheld) {
+        DecodedResponseCache shared = new DecodedResponseCache();
+        return destination -> new ServerClient(client, destination, times, clock, isWithheld, shared);
+    }
+
+    private ServerClient(
+            CallClient client,
+            Destination destination,
+            CallTimes times,
+            Clock clock,
+            Predicate<String> isWithheld,
+            DecodedResponseCache replies) {
+        this.replies = replies;
         this.isWithheld = isWithheld;
         this.client = new NamedPortsFallback(client);
         this.destination = destination;

@@ -80,9 +80,9 @@ public final class DatacenterRoutes implements DatacenterCalls, PoolListener, Au
         ServerProbe probe = new ServerProbe(links.calls());
         Clock clock = context.clock();
         LeaderHold hold = LeaderHold.ofClient(times.hold(), context.timers(), context.executor(), context.random());
+        Function<Destination, ServerClient> clients = ServerClient.sharingCache(links.calls(), times, clock, isLocal);
         Function<ServerHealth, Router> routing =
-                health -> new ClientRouter(new ServerClient(links.calls(), health, times, clock, isLocal), hold)
-                        .untilOutage(health, clock);
+                health -> new ClientRouter(clients.apply(health), hold).untilOutage(health, clock);
         DatacenterRoutes routes =
                 new DatacenterRoutes(local, () -> new RemoteDatacenter(probe, context, routing), links.snapshots());
         ServerRebalancer rebalancer = new ServerRebalancer(
