@@ -1,6 +1,7 @@
 package dev.praetor.rpc;
 
 import dev.praetor.base.tls.TlsFailure;
+import dev.praetor.base.tls.TlsLibrary;
 import io.netty.channel.Channel;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -31,12 +32,12 @@ final class PlainTransport implements TransportSecurity {
     }
 
     @Override
-    public SSLEngine newClientEngine(ServerAddress server) throws SSLException {
+    public SSLEngine newClientEngine(ServerAddress server, TlsLibrary preferred) throws SSLException {
         throw new SSLException("TLS is not configured");
     }
 
     @Override
-    public SSLEngine newGatewayEngine(ServerAddress server) throws SSLException {
+    public SSLEngine newGatewayEngine(ServerAddress server, String alpn, TlsLibrary preferred) throws SSLException {
         throw new SSLException("cannot dial via a mesh gateway when outgoing TLS is disabled");
     }
 

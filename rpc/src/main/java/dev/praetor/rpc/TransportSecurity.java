@@ -1,5 +1,6 @@
 package dev.praetor.rpc;
 
+import dev.praetor.base.tls.TlsLibrary;
 import io.netty.channel.Channel;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -41,15 +42,19 @@ public interface TransportSecurity {
     /** Returns whether connections to a server use TLS ({@code verify_outgoing}, {@code verify_server_hostname}). */
     boolean usesTls(ServerAddress server);
 
-    /** Creates the engine for an outbound connection. It verifies the server's certificate as configured. */
-    SSLEngine newClientEngine(ServerAddress server) throws SSLException;
+    /**
+     * Creates the engine for an outbound connection. It verifies the server's certificate as configured.
+     *
+     * @param preferred the JDK is used instead if this library is not available or does not suit the configuration
+     */
+    SSLEngine newClientEngine(ServerAddress server, TlsLibrary preferred) throws SSLException;
 
     /**
      * Creates the engine for a connection through a mesh gateway. It always presents a certificate, and verifies that
      * the server's is valid for the SNI name: {@code <node>.server.<datacenter>.<domain>}, without the node if that is
      * {@code *}.
      */
-    SSLEngine newGatewayEngine(ServerAddress server) throws SSLException;
+    SSLEngine newGatewayEngine(ServerAddress server, String alpn, TlsLibrary preferred) throws SSLException;
 
     /**
      * Checks the peer of an inbound or outbound connection for revocation, after the handshake. The channel is closed if

@@ -53,7 +53,7 @@ public final class ServerName {
         System.setProperty(DISABLED_EXTENSIONS, disabled.isEmpty() ? "server_name" : disabled + ",server_name");
     }
 
-    private static boolean isValidSni(String name) {
+    static boolean isValidSni(String name) {
         try {
             return !new SNIHostName(name).getAsciiName().endsWith(".");
         } catch (IllegalArgumentException e) {

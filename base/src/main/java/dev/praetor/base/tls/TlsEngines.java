@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates JDK TLS engines with the configured versions, cipher suites and curves. Immutable.
+ * Creates TLS engines with the configured versions, cipher suites and curves. Only outgoing connections can use BoringSSL.
+ * Immutable.
  *
  * <p>Only a full handshake presents certificates. Sessions are therefore never resumed when the peer's certificate is
  * verified, because resumption would keep accepting an expired certificate.
@@ -20,6 +22,7 @@ public final class TlsEngines {
 
     private final @Nullable Identity identity;
     private final X509ExtendedTrustManager trust;
+    private final TlsOptions options;
     private final String[] protocols;
     private final String[] suites;
     private final String[] groups;
@@ -35,6 +38,7 @@ public final class TlsEngines {
             throws TlsException {
         this.identity = identity;
         this.trust = trust;
+        this.options = options;
         SSLContext context = TlsContexts.with(identity, trust);
         this.protocols = options.versions().toArray(new String[0]);
         this.suites = enabledSuites(context, options);
@@ -89,28 +93,47 @@ public final class TlsEngines {
     }
 
     /**
-     * Returns an engine for an outgoing connection.
+     * Returns an engine for an outgoing connection. Pass it to an {@code SslHandler}, which frees its native memory.
      *
+     * @param library the preferred implementation. With BoringSSL, the caller must heed {@link TlsLibrary#needsJdk}
      * @param name the SNI name, which a name-checking {@link ServerTrust} also verifies; may differ from the host
      * @param verify whether the JDK also verifies the name
      */
-    public SSLEngine client(String name, int port, boolean verify) {
-        SSLEngine engine = context().createSSLEngine(name, port);
-        engine.setUseClientMode(true);
-        restrict(engine);
+    public SSLEngine client(TlsLibrary library, String name, int port, boolean verify) throws TlsException {
+        SSLEngine engine = newClient(library, name, port, List.of());
         SSLParameters parameters = engine.getSSLParameters();
         ServerName.configureIfValid(parameters, name, verify);
         engine.setSSLParameters(parameters);
         return engine;
     }
 
-    /** Returns an engine that verifies a name and always sends it, for a listener or gateway that routes by SNI. */
-    public SSLEngine routedClient(String name, int port) {
-        SSLEngine engine = client(name, port, true);
+    /**
+     * Like {@link #client}, but verifies the name and always sends it, for a listener or gateway that routes by SNI.
+     *
+     * @param protocol the ALPN protocol to offer
+     */
+    public SSLEngine routedClient(TlsLibrary library, String name, int port, String protocol) throws TlsException {
+        // Netty's BoringSSL engine cannot send a name with underscores.
+        SSLEngine engine =
+                newClient(ServerName.isValidSni(name) ? library : TlsLibrary.JDK, name, port, List.of(protocol));
         SSLParameters parameters = engine.getSSLParameters();
         ServerName.configure(parameters, name, true);
+        parameters.setApplicationProtocols(new String[] {protocol});
         engine.setSSLParameters(parameters);
         return engine;
+    }
+
+    private SSLEngine newClient(TlsLibrary library, String name, int port, List<String> alpn) throws TlsException {
+        if (library == TlsLibrary.BORINGSSL && BoringClientTls.suits(identity, trust, options)) {
+            try {
+                return BoringClientTls.engine(identity, trust, options, alpn, name, port);
+            } catch (SSLException e) {
+                throw new TlsException("tls: " + e.getMessage(), e);
+            }
+        }
+        SSLEngine engine = context().createSSLEngine(name, port);
+        engine.setUseClientMode(true);
+        return restrict(engine);
     }
 
     private SSLContext context() {

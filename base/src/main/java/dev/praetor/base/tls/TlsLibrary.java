@@ -1,8 +1,13 @@
 package dev.praetor.base.tls;
 
 import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.io.IOException;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 
-/** The TLS implementation of a listener. Both verify certificates by the same rules. */
+/** The TLS implementation of a listener or an outgoing connection. Both verify certificates by the same rules. */
 public enum TlsLibrary {
     /** The JDK's implementation, which is always available. */
     JDK,
@@ -16,5 +21,29 @@ public enum TlsLibrary {
      */
     public static TlsLibrary fastest() {
         return OpenSsl.isAvailable() ? BORINGSSL : JDK;
+    }
+
+    /** Returns the implementation of an engine. */
+    public static TlsLibrary of(SSLEngine engine) {
+        return engine instanceof ReferenceCountedOpenSslEngine ? BORINGSSL : JDK;
+    }
+
+    /**
+     * Whether a client should repeat a failed handshake with the JDK, which supports more algorithms. Servers report a
+     * missing algorithm with various alerts, so this excludes only the failures that cannot depend on the library: network
+     * errors, timeouts and a certificate that breaks Go's rules.
+     */
+    public static boolean needsJdk(SSLEngine failed, Throwable failure) {
+        if (of(failed) == JDK
+                || !(failure instanceof SSLException)
+                || failure instanceof SslHandshakeTimeoutException) {
+            return false;
+        }
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        return !(root instanceof CertificateRejectedException)
+                && (root instanceof SSLException || !(root instanceof IOException));
     }
 }

@@ -347,8 +347,8 @@ class ServerTlsTest {
 
     private SslHandler clientWith(TlsCurve curve) throws TlsException {
         TlsOptions options = new TlsOptions(VERSIONS, List.of(), List.of(curve));
-        return new SslHandler(
-                TlsEngines.verifyingWith(null, new TrustAll(), options).client("localhost", 8501, false));
+        return new SslHandler(TlsEngines.verifyingWith(null, new TrustAll(), options)
+                .client(TlsLibrary.JDK, "localhost", 8501, false));
     }
 
     @Test

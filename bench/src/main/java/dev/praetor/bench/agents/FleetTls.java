@@ -3,6 +3,7 @@ package dev.praetor.bench.agents;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.praetor.base.pki.SigningKey;
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -74,7 +75,7 @@ final class FleetTls {
 
         /** The peer host only selects the certificate. Without a port, Netty caches no session. */
         @Override
-        public SSLEngine newClientEngine(ServerAddress server) {
+        public SSLEngine newClientEngine(ServerAddress server, TlsLibrary preferred) {
             dials.increment();
             return context.newEngine(PooledByteBufAllocator.DEFAULT, node, -1);
         }
@@ -96,7 +97,7 @@ final class FleetTls {
         }
 
         @Override
-        public SSLEngine newGatewayEngine(ServerAddress server) throws SSLException {
+        public SSLEngine newGatewayEngine(ServerAddress server, String alpn, TlsLibrary preferred) throws SSLException {
             throw new SSLException("a simulated agent uses no gateway");
         }
 

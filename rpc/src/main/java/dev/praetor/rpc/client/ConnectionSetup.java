@@ -1,5 +1,6 @@
 package dev.praetor.rpc.client;
 
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
@@ -11,7 +12,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,57 +45,61 @@ final class ConnectionSetup {
         this.listener = listener;
     }
 
-    void begin() {
+    /**
+     * Starts TLS if it is configured, and selects the protocol.
+     *
+     * @param redialWithJdk called instead of the listener if the handshake {@linkplain TlsLibrary#needsJdk needs the JDK}
+     */
+    void begin(TlsLibrary library, Runnable redialWithJdk) {
         if (protocol != PortProtocol.INSECURE && !security.usesTls(server)) {
             sendProtocolByte();
             return;
         }
-        SslHandler tls;
+        SSLEngine engine;
         try {
-            tls = new SslHandler(security.newClientEngine(server));
+            engine = security.newClientEngine(server, library);
         } catch (SSLException cause) {
             fail(cause);
             return;
         }
-        tls.setHandshakeTimeoutMillis(timeout.toMillis());
-        tls.handshakeFuture().addListener(done -> {
-            if (!done.isSuccess()) {
-                fail(done.cause());
-                return;
-            }
-            String revoked = security.admit(channel, tls.engine().getSession());
+        // The TLS byte is sent in plaintext, so write it before adding the handler.
+        channel.write(oneByte(protocol == PortProtocol.INSECURE ? PortProtocol.INSECURE.code() : PortProtocol.TLS));
+        handshake(engine, library, redialWithJdk, () -> {
+            String revoked = security.admit(channel, engine.getSession());
             if (revoked != null) {
                 fail(new SSLException(revoked));
                 return;
             }
             sendProtocolByte();
         });
-        // The TLS byte is sent in plaintext, so write it before adding the handler.
-        channel.write(oneByte(protocol == PortProtocol.INSECURE ? PortProtocol.INSECURE.code() : PortProtocol.TLS));
-        channel.pipeline().addLast(tls, new TlsErrorTranslator(security));
     }
 
-    /** Starts native TLS. The gateway routes by SNI, and the server selects the protocol by ALPN. */
-    void beginThroughGateway() {
-        SSLEngine engine;
+    /** Like {@link #begin}, with native TLS. The gateway routes by SNI, and the server selects the protocol by ALPN. */
+    void beginThroughGateway(TlsLibrary library, Runnable redialWithJdk) {
         try {
-            engine = security.newGatewayEngine(server);
+            handshake(security.newGatewayEngine(server, protocol.alpn(), library), library, redialWithJdk, () -> {
+                listener.connected(channel);
+                channel.flush();
+            });
         } catch (SSLException cause) {
             fail(cause);
-            return;
         }
-        SSLParameters parameters = engine.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {protocol.alpn()});
-        engine.setSSLParameters(parameters);
+    }
+
+    private void handshake(SSLEngine engine, TlsLibrary requested, Runnable redialWithJdk, Runnable established) {
         SslHandler tls = new SslHandler(engine);
         tls.setHandshakeTimeoutMillis(timeout.toMillis());
         tls.handshakeFuture().addListener(done -> {
-            if (!done.isSuccess()) {
+            if (done.isSuccess()) {
+                established.run();
+            } else if (requested != TlsLibrary.JDK
+                    && TlsLibrary.needsJdk(engine, done.cause())
+                    && !channel.eventLoop().isShuttingDown()) {
+                channel.close();
+                redialWithJdk.run();
+            } else {
                 fail(done.cause());
-                return;
             }
-            listener.connected(channel);
-            channel.flush();
         });
         channel.pipeline().addLast(tls, new TlsErrorTranslator(security));
     }

@@ -2,6 +2,7 @@ package dev.praetor.rpc.client;
 
 import dev.praetor.base.socket.Dial;
 import dev.praetor.base.socket.TcpOptions;
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.PortProtocol;
 import dev.praetor.rpc.ServerAddress;
@@ -17,12 +18,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to server ports (wire-rpc.md section 1, dialing): TCP with keep-alive and no delay, then byte 3 and TLS if
- * configured, then the protocol byte, all within {@link #TIMEOUT}. Thread-safe and non-blocking.
+ * configured, then the protocol byte, all within {@link #TIMEOUT}. TLS uses BoringSSL where possible. If a server
+ * turns out to need the JDK, it is dialed once more. Thread-safe and non-blocking.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing depends on the result of closing
 public final class Dialer {
@@ -88,34 +91,42 @@ public final class Dialer {
 
     /** Connects on the given loop, which must be one of the dialer's loops. */
     public void dial(ServerAddress server, PortProtocol protocol, EventLoop loop, DialListener listener) {
+        // A snapshot ends with a TLS half-close, after which Netty's BoringSSL engine would read no more.
+        TlsLibrary library = protocol == PortProtocol.SNAPSHOT ? TlsLibrary.JDK : TlsLibrary.BORINGSSL;
         if (gateways == null || !gateways.isBehindGateway(server)) {
-            connect(
-                    server.address(),
-                    protocol == PortProtocol.RAFT ? RAFT_CONNECT_TIMEOUT : timeout,
-                    loop,
-                    listener,
-                    channel -> new ConnectionSetup(channel, server, protocol, security, source, timeout, listener)
-                            .begin());
+            dialServer(server, protocol, library, loop, listener);
             return;
         }
-        new GatewayDial(
-                        gateways,
-                        server,
-                        loop,
-                        (gateway, attempt) -> {
-                            ServerAddress behind =
-                                    new ServerAddress(server.datacenter(), server.nodeName(), gateway, true);
-                            connect(
-                                    gateway,
-                                    timeout,
-                                    loop,
-                                    attempt,
-                                    channel -> new ConnectionSetup(
-                                                    channel, behind, protocol, security, source, timeout, attempt)
-                                            .beginThroughGateway());
-                        },
-                        listener)
-                .begin();
+        BiConsumer<InetSocketAddress, DialListener> viaGateway = (gateway, attempt) -> dialGateway(
+                new ServerAddress(server.datacenter(), server.nodeName(), gateway, true),
+                protocol,
+                library,
+                loop,
+                attempt);
+        new GatewayDial(gateways, server, loop, viaGateway, listener).begin();
+    }
+
+    private void dialServer(
+            ServerAddress server, PortProtocol protocol, TlsLibrary library, EventLoop loop, DialListener listener) {
+        connect(
+                server.address(),
+                protocol == PortProtocol.RAFT ? RAFT_CONNECT_TIMEOUT : timeout,
+                loop,
+                listener,
+                channel -> new ConnectionSetup(channel, server, protocol, security, source, timeout, listener)
+                        .begin(library, () -> dialServer(server, protocol, TlsLibrary.JDK, loop, listener)));
+    }
+
+    private void dialGateway(
+            ServerAddress behind, PortProtocol protocol, TlsLibrary library, EventLoop loop, DialListener listener) {
+        connect(
+                behind.address(),
+                timeout,
+                loop,
+                listener,
+                channel -> new ConnectionSetup(channel, behind, protocol, security, source, timeout, listener)
+                        .beginThroughGateway(
+                                library, () -> dialGateway(behind, protocol, TlsLibrary.JDK, loop, listener)));
     }
 
     private void connect(

@@ -1,6 +1,7 @@
 package dev.praetor.rpc.support;
 
 import dev.praetor.base.tls.TlsFailure;
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
 import io.netty.channel.Channel;
@@ -123,7 +124,7 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
     }
 
     @Override
-    public SSLEngine newClientEngine(ServerAddress server) {
+    public SSLEngine newClientEngine(ServerAddress server, TlsLibrary preferred) {
         SSLEngine engine =
                 outgoing.createSSLEngine("server.dc1.consul", server.address().getPort());
         engine.setUseClientMode(true);
@@ -132,7 +133,7 @@ public record TestTls(SSLContext incoming, SSLContext outgoing, boolean isRequir
     }
 
     @Override
-    public SSLEngine newGatewayEngine(ServerAddress server) throws SSLException {
+    public SSLEngine newGatewayEngine(ServerAddress server, String alpn, TlsLibrary preferred) throws SSLException {
         throw new SSLException("these tests have no mesh gateways");
     }
 

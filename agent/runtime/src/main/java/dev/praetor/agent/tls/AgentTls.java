@@ -248,7 +248,8 @@ public final class AgentTls {
                 internal.identity(),
                 internal.cas(),
                 auto,
-                enrolls(runtimeConfig));
+                enrolls(runtimeConfig),
+                TlsLibrary::fastest);
         List<CertificateExpiry> expiries = Stream.of(
                         internal.expiries(config.internalRpc()),
                         grpc.expiries(config.grpc()),

@@ -7,6 +7,7 @@ import dev.praetor.base.tls.ServerTrust;
 import dev.praetor.base.tls.TlsEngines;
 import dev.praetor.base.tls.TlsException;
 import dev.praetor.base.tls.TlsFailure;
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.base.tls.TrustAll;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
@@ -19,6 +20,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -62,6 +64,7 @@ public final class InternalTls implements TransportSecurity {
      */
     private final @Nullable TlsEngines outgoing;
 
+    private final TlsLibrary library;
     private final ClientTrust clients;
     private final @Nullable Identity identity;
     private final List<X509Certificate> cas;
@@ -76,7 +79,8 @@ public final class InternalTls implements TransportSecurity {
             @Nullable Identity identity,
             List<X509Certificate> cas,
             AutoTls auto,
-            boolean enrolls)
+            boolean enrolls,
+            Supplier<TlsLibrary> library)
             throws TlsException {
         this.config = config.internalRpc();
         this.serverName = config.serverName();
@@ -90,6 +94,7 @@ public final class InternalTls implements TransportSecurity {
                 ? null
                 : CertificateExpiry.ofChain(config.internalRpc().certificateFile(), identity.chain());
         this.encryptsOutgoing = this.config.verifyOutgoing() || enrolls;
+        this.library = encryptsOutgoing ? library.get() : TlsLibrary.JDK;
         this.verifiesHostname = this.config.verifyServerHostname() || auto.verifyServerHostname();
         this.trustsMesh = !auto.meshCas().isEmpty();
         this.strict = identity == null ? null : engines(identity, MeshRestriction.servers(clients));
@@ -117,13 +122,14 @@ public final class InternalTls implements TransportSecurity {
     public static InternalTls of(
             TlsConfig config, String datacenter, String domain, @Nullable Identity identity, List<X509Certificate> cas)
             throws TlsException {
-        return of(config, datacenter, domain, identity, cas, AutoTls.NONE, false);
+        return of(config, datacenter, domain, identity, cas, AutoTls.NONE, false, TlsLibrary::fastest);
     }
 
     /**
      * Creates the RPC TLS configuration of an agent that takes part in {@code auto_encrypt} or {@code auto_config}.
      *
      * @param enrolls whether this is a client agent that gets its certificate from the servers
+     * @param library loads the library for outgoing connections; called only if they use TLS
      */
     static InternalTls of(
             TlsConfig config,
@@ -132,9 +138,10 @@ public final class InternalTls implements TransportSecurity {
             @Nullable Identity identity,
             List<X509Certificate> cas,
             AutoTls auto,
-            boolean enrolls)
+            boolean enrolls,
+            Supplier<TlsLibrary> library)
             throws TlsException {
-        return new InternalTls(config, datacenter, domain, identity, List.copyOf(cas), auto, enrolls);
+        return new InternalTls(config, datacenter, domain, identity, List.copyOf(cas), auto, enrolls, library);
     }
 
     private X509ExtendedTrustManager servers(List<X509Certificate> trusted) throws TlsException {
@@ -191,19 +198,29 @@ public final class InternalTls implements TransportSecurity {
     }
 
     @Override
-    public SSLEngine newClientEngine(ServerAddress server) throws SSLException {
+    public SSLEngine newClientEngine(ServerAddress server, TlsLibrary preferred) throws SSLException {
         if (outgoing == null) {
             throw new SSLException("tls: verify_outgoing is off");
         }
         int port = server.address().getPort();
-        if (verifiesHostname) {
-            return outgoing.client(serverHostname(server.datacenter()), port, true);
+        String unverified = serverName.isEmpty() ? server.address().getHostString() : serverName;
+        try {
+            return outgoing.client(
+                    available(preferred),
+                    verifiesHostname ? serverHostname(server.datacenter()) : unverified,
+                    port,
+                    verifiesHostname);
+        } catch (TlsException e) {
+            throw new SSLException(e.getMessage(), e);
         }
-        return outgoing.client(serverName.isEmpty() ? server.address().getHostString() : serverName, port, false);
+    }
+
+    private TlsLibrary available(TlsLibrary preferred) {
+        return preferred == library ? library : TlsLibrary.JDK;
     }
 
     @Override
-    public SSLEngine newGatewayEngine(ServerAddress server) throws SSLException {
+    public SSLEngine newGatewayEngine(ServerAddress server, String alpn, TlsLibrary preferred) throws SSLException {
         if (!offered) {
             throw new SSLException("cannot dial via a mesh gateway when outgoing TLS is disabled");
         }
@@ -211,8 +228,10 @@ public final class InternalTls implements TransportSecurity {
         try {
             return engines(identity, MeshRestriction.servers(ServerTrust.of(cas)))
                     .routedClient(
+                            available(preferred),
                             node + serverHostname(server.datacenter()),
-                            server.address().getPort());
+                            server.address().getPort(),
+                            alpn);
         } catch (TlsException e) {
             throw new SSLException(e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package dev.praetor.agent.tls;
 
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity;
 import io.netty.channel.Channel;
@@ -44,13 +45,13 @@ public final class LiveTransport implements TransportSecurity {
     }
 
     @Override
-    public SSLEngine newClientEngine(ServerAddress server) throws SSLException {
-        return current.get().newClientEngine(server);
+    public SSLEngine newClientEngine(ServerAddress server, TlsLibrary preferred) throws SSLException {
+        return current.get().newClientEngine(server, preferred);
     }
 
     @Override
-    public SSLEngine newGatewayEngine(ServerAddress server) throws SSLException {
-        return current.get().newGatewayEngine(server);
+    public SSLEngine newGatewayEngine(ServerAddress server, String alpn, TlsLibrary preferred) throws SSLException {
+        return current.get().newGatewayEngine(server, alpn, preferred);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.praetor.agent.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.agent.config.TlsConfig;
@@ -16,6 +17,7 @@ import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.TlsException;
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.Loops;
 import dev.praetor.rpc.PortProtocol;
@@ -49,12 +51,16 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.event.Level;
 
 /**
  * {@code tls.internal_rpc} on an in-process server port (config.md section 4, wire-rpc.md section 1), with the log
  * messages of Consul 1.21.4.
  */
+@ParameterizedClass
+@EnumSource(TlsLibrary.class)
 class InternalTlsTest {
 
     private final EphemeralCa ca = new EphemeralCa("authority");
@@ -69,6 +75,13 @@ class InternalTlsTest {
     private @Nullable ServerPort port;
     private volatile TransportSecurity serverSecurity = TransportSecurity.PLAIN;
     private InetSocketAddress address;
+
+    private final TlsLibrary library;
+
+    InternalTlsTest(TlsLibrary library) {
+        assumeThat(library).isLessThanOrEqualTo(TlsLibrary.fastest());
+        this.library = library;
+    }
 
     private InternalTls tls(String rules, @Nullable Identity identity, EphemeralCa trusted) throws TlsException {
         boolean hostname = rules.contains("hostname");
@@ -89,7 +102,10 @@ class InternalTlsTest {
                 "dc1",
                 "consul",
                 identity,
-                List.of(trusted.certificate()));
+                List.of(trusted.certificate()),
+                AutoTls.NONE,
+                false,
+                () -> library);
     }
 
     @BeforeEach
@@ -270,7 +286,7 @@ class InternalTlsTest {
         serverSecurity = tls("incoming", server, ca);
         assertThat(raft(TransportSecurity.PLAIN)).isEmpty();
         assertLogged("[WARN]", "Non-TLS connection attempted with VerifyIncoming set: conn=from=127.0.0.1:");
-        raft(tls("outgoing", null, ca));
+        assertThat(raft(tls("outgoing", null, ca))).isNotEqualTo("raft");
         assertLogged(
                 "[ERROR]",
                 "failed to read byte: conn=from=127.0.0.1:",
@@ -332,6 +348,7 @@ class InternalTlsTest {
                         + " client.dc1.consul, not server.dc1.consul");
         assertThat(raft(tls("outgoing", null, otherCa)))
                 .isEqualTo("failed to get conn: x509: certificate signed by unknown authority");
+        assertLogged("error=\"remote error: tls: unknown certificate\"");
         serverSecurity = tls("", server, ca);
         assertThat(raft(tls("hostname", null, ca))).isEqualTo("raft");
         assertThat(raft(tls("", null, ca))).isEqualTo("raft");

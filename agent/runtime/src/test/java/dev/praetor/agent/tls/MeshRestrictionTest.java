@@ -2,6 +2,7 @@ package dev.praetor.agent.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.config.TlsVersion;
@@ -14,9 +15,11 @@ import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.EphemeralCa;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.TlsException;
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.TransportSecurity.Start;
+import io.netty.util.ReferenceCountUtil;
 import java.math.BigInteger;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -27,10 +30,14 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A workload can get a mesh certificate with any DNS name, so each one here claims {@code server.dc1.consul}. */
+@ParameterizedClass
+@EnumSource(TlsLibrary.class)
 class MeshRestrictionTest {
 
     private static final String SERVER_NAME = "server.dc1.consul";
@@ -45,6 +52,13 @@ class MeshRestrictionTest {
     private final Identity serverIdentity = configured.issue(SERVER_NAME, SERVER_NAME);
     private final SigningKey meshKey = SigningKey.generate(KeySpec.DEFAULT);
     private final Certificate meshRoot = Issuer.root(meshKey, "mesh", "spiffe://id.consul", terms);
+
+    private final TlsLibrary library;
+
+    MeshRestrictionTest(TlsLibrary library) {
+        assumeThat(library).isLessThanOrEqualTo(TlsLibrary.fastest());
+        this.library = library;
+    }
 
     /**
      * @param sharedRoot whether the mesh's root is also in {@code ca_file}
@@ -94,13 +108,13 @@ class MeshRestrictionTest {
                 identity,
                 AutoTls.union(List.of(configured.certificate()), sharedRoot ? mesh : List.of()),
                 new AutoTls(null, mesh, List.of(), false),
-                false);
+                false,
+                () -> library);
     }
 
     /** Returns the listener's session, or null if either side rejects the other. */
-    private static @Nullable SSLSession handshake(InternalTls dialer, InternalTls listener, Start start)
-            throws SSLException {
-        SSLEngine client = dialer.newClientEngine(ADDRESS);
+    private @Nullable SSLSession handshake(InternalTls dialer, InternalTls listener, Start start) throws SSLException {
+        SSLEngine client = dialer.newClientEngine(ADDRESS, library);
         SSLEngine server = listener.newServerEngine(start);
         ByteBuffer toServer = ByteBuffer.allocate(1 << 17);
         ByteBuffer toClient = ByteBuffer.allocate(1 << 17);
@@ -113,6 +127,8 @@ class MeshRestrictionTest {
             return server.getSession();
         } catch (SSLException rejected) {
             return null;
+        } finally {
+            ReferenceCountUtil.release(client);
         }
     }
 

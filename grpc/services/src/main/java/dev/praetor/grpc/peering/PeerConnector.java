@@ -15,6 +15,7 @@ import dev.praetor.base.tls.ServerTls;
 import dev.praetor.base.tls.ServerTrust;
 import dev.praetor.base.tls.TlsEngines;
 import dev.praetor.base.tls.TlsException;
+import dev.praetor.base.tls.TlsLibrary;
 import dev.praetor.base.tls.TlsOptions;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.model.peering.Peering;
@@ -37,7 +38,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /** Opens TLS connections to the servers of peers. Its event loop starts with the first one. Thread-safe. */
@@ -147,10 +147,7 @@ final class PeerConnector {
         String roots = String.join("\n", Objects.requireNonNullElse(peering.peerCaPems(), List.of()));
         ServerTrust trust = ServerTrust.of(CaCertificates.certificates(roots.getBytes(StandardCharsets.UTF_8)));
         SSLEngine engine = TlsEngines.verifyingWith(null, trust, TlsOptions.of(TLS_VERSIONS))
-                .routedClient(peering.peerServerName(), port);
-        SSLParameters parameters = engine.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {ServerTls.HTTP_2});
-        engine.setSSLParameters(parameters);
+                .routedClient(TlsLibrary.JDK, peering.peerServerName(), port, ServerTls.HTTP_2);
         // Builds the client hello now, because the first one is slow and the peer's timeout starts with the connection.
         engine.beginHandshake();
         return engine;
