@@ -26,6 +26,9 @@ final class CallStream implements StreamHandler {
     private static final long KEEPALIVE_MILLIS =
             YamuxSettings.DEFAULT.stallTimeout().toMillis() / 3;
 
+    /** With the usual window, responses that arrive one after another would get only 256 KiB per round trip together. */
+    private static final int EXTRA_WINDOW = 3 * Stream.WINDOW;
+
     private final PooledConnection connection;
     private final Peer peer;
     private final LargeResponses large;
@@ -42,6 +45,9 @@ final class CallStream implements StreamHandler {
 
     /** Set once the current response has had to wait. */
     private @Nullable Future<?> keepAlive;
+
+    /** Whether the stream has the extra window. It is then not reused, because its next response could not be held back. */
+    private boolean widened;
 
     CallStream(PooledConnection connection, Peer peer) {
         this.connection = connection;
@@ -137,6 +143,10 @@ final class CallStream implements StreamHandler {
             boolean continues = large.mayContinue(place);
             stream().awaitInput(continues);
             if (continues) {
+                if (!widened && hasWaited() && large.isOldest(place)) {
+                    widened = true;
+                    stream().widen(EXTRA_WINDOW);
+                }
                 openWindow();
             } else if (keepAlive == null) {
                 keepAlive = peer.loop()
@@ -183,7 +193,10 @@ final class CallStream implements StreamHandler {
             large.deliver(kept, body.length, () -> done.complete(new Outcome.Success<>(body)));
         }
         endResponse();
-        connection.finished(done, this, true);
+        if (widened) {
+            stream().close();
+        }
+        connection.finished(done, this, !widened);
         if (kept == null) {
             done.complete(new Outcome.Success<>(body));
         }

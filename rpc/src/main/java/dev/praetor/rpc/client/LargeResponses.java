@@ -105,10 +105,13 @@ final class LargeResponses {
 
     @GuardedBy("this")
     private boolean mustWait(Place place) {
+        return !isOldest(place) && memory.reserved() > memory.allowance() / UNPACED_DIVISOR;
+    }
+
+    /** Returns whether a response is its server's oldest, and so will never wait again. */
+    synchronized boolean isOldest(Place place) {
         SequencedSet<Place> queue = queues.get(place.server);
-        return queue != null
-                && !queue.getFirst().equals(place)
-                && memory.reserved() > memory.allowance() / UNPACED_DIVISOR;
+        return queue == null || queue.getFirst().equals(place);
     }
 
     /** Runs the callback of a complete response on another thread, and counts its bytes until that returns. */

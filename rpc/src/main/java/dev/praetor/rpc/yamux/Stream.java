@@ -164,6 +164,11 @@ public final class Stream {
         }
     }
 
+    /** Lets the peer send this many more bytes than {@link #WINDOW} from now on. That cannot be undone. */
+    public void widen(int bytes) {
+        consumed(bytes);
+    }
+
     /** Sends an empty window update, so that the peer does not reset a stream whose reader is waiting on purpose. */
     public void keepAlive() {
         if (phase == Phase.OPEN) {

@@ -98,6 +98,23 @@ class LargeResponsesTest {
     }
 
     @Test
+    void responseDoesNotInheritTheWiderWindowOfOneThatWaited() throws Exception {
+        holdOldest();
+        Reply<byte[]> second = waitingRead();
+        CompletableFuture<Boolean> arrived = new CompletableFuture<>();
+        second.whenDone(_ -> {
+            arrived.complete(true);
+            thawed.join();
+        });
+        processed.complete(true);
+        Calls.get(arrived);
+
+        waitingRead();
+
+        assertThat(memory.reserved() - LARGE.length).isLessThan(Stream.WINDOW * 5L / 4);
+    }
+
+    @Test
     void frozenServerDelaysNoOtherAndItsCanceledCallsReleaseTheirMemory() throws Exception {
         holdOldest();
         List<Reply<byte[]>> stuck = new ArrayList<>();

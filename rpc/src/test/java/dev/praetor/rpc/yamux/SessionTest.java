@@ -237,6 +237,15 @@ class SessionTest {
     }
 
     @Test
+    void widenedStreamAcceptsMoreThanOneWindow() {
+        acceptStream().widen(Stream.WINDOW);
+        assertThat(out.drain()).containsExactly("window 1 262144");
+
+        acceptor.receive(data(1, 0, new byte[2 * Stream.WINDOW]));
+        assertThat(acceptor.isEnded()).isFalse();
+    }
+
+    @Test
     void emptyWindowUpdatesKeepAWaitingStreamOpen() {
         acceptStream().keepAlive();
         assertThat(out.drain()).containsExactly("window 1 0");
