@@ -28,7 +28,7 @@ import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.client.PoolSettings;
 import dev.praetor.rpc.select.Network;
 import dev.praetor.rpc.select.ServerHealth;
-import dev.praetor.server.route.GossipServers;
+import dev.praetor.server.members.GossipServers;
 import dev.praetor.server.route.ServerProbe;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.praetor.server.route;
+package dev.praetor.server.members;
 
 import dev.praetor.rpc.ServerAddress;
 import java.util.Set;

@@ -1,10 +1,9 @@
-package dev.praetor.server.route;
+package dev.praetor.server.members;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.select.ServerChoice;
-import dev.praetor.server.members.ServerMember;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
