@@ -367,6 +367,7 @@ test('a rejection leads the list of 500 instances, which the keyboard can extend
     await instances.getByRole('button', { name: 'Show 100 more' }).press('Enter');
     await expect(instances.getByRole('listitem')).toHaveCount(104);
     await expect(instances.getByRole('link', { name: 'shop-pool-103' })).toBeFocused();
+    expect(await agent.get('/v1/praetor/config-reports?rejected')).toMatchObject([{ Node: 'pool-599' }]);
 });
 
 test('the timeline shows a sync as one change with its message', async ({ page, launch }) => {

@@ -12,6 +12,7 @@ import dev.praetor.model.wire.Key;
  * @param prefix selects the reports whose prefix starts with it or is a prefix of it
  * @param isKey whether {@code prefix} is one key, which the reports on longer prefixes do not cover
  * @param redacted whether to include hidden reports on keys that the caller may write, without their names
+ * @param onlyRejected release 0.6 ignores it
  */
 @GoStruct("ReportListRequest")
 public record ReportListRequest(
@@ -21,5 +22,6 @@ public record ReportListRequest(
         String node,
         @Key("ServiceID") String serviceId,
         boolean redacted,
+        boolean onlyRejected,
         @Inline QueryOptions options)
         implements AddressedRead {}

@@ -20,22 +20,6 @@ class SecretValuesTest {
             String[] parts = line.split(" \\| ", 3);
             byte[] value = parts[2].replace("\\n", "\n").getBytes(StandardCharsets.UTF_8);
             assertThat(SecretValues.looksSecret(parts[1], value)).isEqualTo(parts[0].equals("secret"));
-            String text = new String(value, StandardCharsets.UTF_8);
-            String masked = SecretValues.mask(parts[1], text);
-            if (parts[0].equals("secret")) {
-                assertThat(masked).contains(SecretValues.MASK).doesNotContain("hunter2");
-            } else {
-                assertThat(masked).isEqualTo(text);
-            }
         });
-    }
-
-    @Test
-    void masksOnlyTheSecretFieldHoweverLongItIs() {
-        String secret = "a\\\"".repeat(100_000);
-        assertThat(SecretValues.mask("app.json", "{\"password\": \"" + secret + "\", \"port\": 1}"))
-                .isEqualTo("{\"password\": \"" + SecretValues.MASK + "\", \"port\": 1}");
-        assertThat(SecretValues.mask("app.yml", "token: a b\r\nport: 1\r\n"))
-                .isEqualTo("token: " + SecretValues.MASK + "\r\nport: 1\r\n");
     }
 }

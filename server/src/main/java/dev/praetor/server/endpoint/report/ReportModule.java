@@ -21,7 +21,8 @@ public final class ReportModule implements ServerModule {
         Runnable enabled = () -> requireEnabled(context);
         registry.method(ConfigReportMethods.APPLY, enabled, new ReportApply(context.proposals(), context.consensus()));
         registry.method(ConfigReportMethods.LIST, enabled, (request, permissions) -> {
-            ListReports query = new ListReports(request.prefix(), request.isKey(), request.node(), request.serviceId());
+            ListReports query = new ListReports(
+                    request.prefix(), request.isKey(), request.node(), request.serviceId(), request.onlyRejected());
             // Selecting by name would tell whose report a redacted one is.
             boolean redacted = request.redacted()
                     && request.node().isEmpty()

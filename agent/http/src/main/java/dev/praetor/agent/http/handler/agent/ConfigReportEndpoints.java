@@ -38,7 +38,7 @@ record ConfigReportEndpoints(LocalApi local) {
 
     void register(Routes routes) {
         routes.get(ConfigReport.PATH, "List which instances applied or rejected their configuration")
-                .query(BLOCKING, "prefix=PREFIX key=KEY node=NODE service-id=ID redacted")
+                .query(BLOCKING, "prefix=PREFIX key=KEY node=NODE service-id=ID redacted rejected")
                 .returns(InstanceReport[].class)
                 .handler(AclGuard.delegating(this::list));
         routes.put(ConfigReport.PATH, "Report that an instance applied or rejected its configuration")
@@ -68,6 +68,7 @@ record ConfigReportEndpoints(LocalApi local) {
                 parameters.text("node"),
                 parameters.text("service-id"),
                 parameters.has("redacted"),
+                parameters.has("rejected"),
                 common.options(request));
         return call(ConfigReportMethods.LIST, query, request)
                 .map(found -> Response.json(JsonLists.encode(
