@@ -32,9 +32,13 @@ export const test = base.extend<Fixtures>({
         await fillAccess(agent);
         await use(agent);
     },
-    launch: async ({ context }, use) => {
+    launch: async ({ context, watch }, use) => {
         const agents: Agent[] = [];
         await use(async (options) => {
+            if (options.flags?.includes('-server')) {
+                // A new durable cluster turns reports on shortly after its first election.
+                watch.expect(/status of 501 .*config-reports/);
+            }
             const agent = await Agent.launch(options);
             agents.push(agent);
             return agent;
