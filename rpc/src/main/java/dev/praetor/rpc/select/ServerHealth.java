@@ -136,7 +136,9 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     }
 
     /** See {@link ServerWatch.Actions#down}. The verdict outlasts the next search. Call on the serial executor. */
-    void down(String datacenter, boolean isSilent) {
+    void down(String datacenter, boolean foundSilent) {
+        // Only a response ends a silence. A probe also fails when the dial that it has joined times out.
+        boolean isSilent = foundSilent || (silent && now() < downUntil);
         if (!isSilent) {
             heardAt = now();
         } else if (now() - Math.max(heardAt, provenAt) < ServerWatch.GONE.toNanos()) {

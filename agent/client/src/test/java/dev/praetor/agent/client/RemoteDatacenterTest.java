@@ -187,6 +187,8 @@ class RemoteDatacenterTest {
             impatient.cancel();
         }
         for (int second = 0; second < 30; second++) {
+            // Sometimes the probes fail within their round.
+            servers.injectEverywhere(second / 10 == 1 ? Fault.CRASHED : Fault.UNREACHABLE);
             outcomes.clear();
             read(DEFAULT);
             assertThat(outcomes).containsExactly("rpc error making call: no server of datacenter dc1 responds");
