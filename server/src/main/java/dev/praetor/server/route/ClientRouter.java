@@ -31,22 +31,26 @@ public record ClientRouter(ServerClient servers, LeaderHold hold) implements Rou
      * which have the down policy, and requests for another datacenter.
      */
     public Router untilOutage(ServerHealth health, Clock clock) {
-        return new Router() {
-            @Override
-            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
-                // Counts the first attempt too, which a server may have held for as long.
-                long deadline = clock.nanoTime() + hold.timeout().toNanos();
-                Function<Throwable, Reply<RpcResponse<R>>> giveUp = cause -> Reply.failed(
-                        cause instanceof TryAgainException && (health.isDown() || clock.nanoTime() - deadline >= 0)
-                                ? RpcException.from(cause)
-                                : cause);
-                Supplier<Reply<RpcResponse<R>>> send = () -> hold.call(
-                        false, () -> servers.call(method, request, caller, this).otherwise(giveUp));
-                QueryOptions options = method.routing().optionsOf(request);
-                return options == null || options.minQueryIndex() != 0
-                        ? send.get()
-                        : health.failIfSilent(send).otherwise(ServerClient::abandoned);
-            }
-        };
+        return new UntilOutage(servers, hold, health, clock);
+    }
+
+    private record UntilOutage(ServerClient servers, LeaderHold hold, ServerHealth health, Clock clock)
+            implements Router {
+
+        @Override
+        public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+            // Counts the first attempt too, which a server may have held for as long.
+            long deadline = clock.nanoTime() + hold.timeout().toNanos();
+            Function<Throwable, Reply<RpcResponse<R>>> giveUp = cause -> Reply.failed(
+                    cause instanceof TryAgainException && (health.isDown() || clock.nanoTime() - deadline >= 0)
+                            ? RpcException.from(cause)
+                            : cause);
+            Supplier<Reply<RpcResponse<R>>> send = () -> hold.call(
+                    false, () -> servers.call(method, request, caller, this).otherwise(giveUp));
+            QueryOptions options = method.routing().optionsOf(request);
+            return options == null || options.minQueryIndex() != 0
+                    ? send.get()
+                    : health.failIfSilent(send).otherwise(ServerClient::abandoned);
+        }
     }
 }
