@@ -74,6 +74,7 @@ final class FederationDoctorTest {
         assertThat(renewal.message()).endsWith("renewed for web");
         eventually(() -> assertThat(follower.metrics()).containsPattern("consul_leaf_certs_cert_renewal_failure.*} 1"));
         Fix unreachable = secondary.doctor().finds(Problem.PRIMARY_UNREACHABLE, "ports 8300 and 8302");
+        assertThat(secondary.doctor("uncached").run("doctor").output()).contains("503", "primary datacenter dc1");
         assertThat(secondary.get("/v1/agent/connect/ca/leaf/first").join()).contains("BEGIN CERTIFICATE");
         primary.configure("wan", "retry_join_wan = [\"127.0.0.1:%d\"]".formatted(secondary.port("serf_wan")))
                 .start();

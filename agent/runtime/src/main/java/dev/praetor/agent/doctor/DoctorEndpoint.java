@@ -119,7 +119,11 @@ public record DoctorEndpoint(
     private Reply<List<Finding>> withoutServers(Reply<Permissions> token, AclGuard guard, Throwable cause) {
         String error = String.valueOf(cause.getMessage());
         if (ErrorCode.of(cause).isDenial()) {
-            return Reply.failed(cause);
+            // A secondary's server applies the down policy if the primary does not respond.
+            return token.map(Permissions::isFallback)
+                    .otherwise(_ -> Reply.of(false))
+                    .then(unverified -> Reply.failed(
+                            unverified ? new HttpError(503, "Cannot check the token" + primaryHint()) : cause));
         }
         Observation observed = ErrorCode.of(cause) == ErrorCode.UNKNOWN_METHOD
                 ? Problem.SERVERS_NOT_CHECKED.observed(
@@ -134,8 +138,8 @@ public record DoctorEndpoint(
         Finding finding = advice.finding(features.heartbeats()
                 .filter(each -> each.problem() == Problem.HEARTBEATS_FAILING)
                 .orElse(observed));
-        HttpError unverified =
-                new HttpError(503, "Cannot check the token. " + finding.message() + ". " + finding.fix());
+        HttpError unverified = new HttpError(
+                503, "Cannot check the token. " + finding.message() + ". " + finding.fix() + primaryHint());
         return token.otherwise(_ -> Reply.failed(unverified)).map(permissions -> {
             // A denial by the down policy says nothing about the token, and would hide the outage.
             if (permissions.isFallback() && !permissions.allows(Resource.OPERATOR, Access.READ, "")) {
@@ -144,6 +148,14 @@ public record DoctorEndpoint(
             permissions.require(Resource.OPERATOR, Access.READ);
             return findings;
         });
+    }
+
+    private String primaryHint() {
+        String primary = config.node().primaryDatacenter();
+        return primary.isEmpty() || primary.equals(config.node().datacenter())
+                ? ""
+                : ". Tokens that are not replicated need the primary datacenter " + primary
+                        + ", so check that the servers can reach it";
     }
 
     private <T> Reply<T> within(Duration limit, Reply<T> reply) {
