@@ -8,6 +8,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.UnixDomainSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class Cluster implements Closeable {
             Thread.ofPlatform().daemon().name("fault-timers").factory());
     private volatile List<ServerProcess> servers = List.of();
     private int created;
-    private int clientAgents;
+    private int otherAgents;
 
     private Cluster(
             Layout layout,
@@ -148,11 +149,19 @@ public final class Cluster implements Closeable {
 
     /** Starts a client agent, with additional settings in HCL. No fault hits it, and the caller closes it. */
     public ServerProcess startClientAgent(String settings) throws IOException {
-        int host = CLIENT_HOST - clientAgents++;
-        String name = "client" + clientAgents;
-        Path own = Files.createDirectories(directory.resolve(name));
         List<String> flags = new ArrayList<>(List.of("-hcl=server = false", "-hcl=" + settings));
         joinAddresses(layout.servers()).forEach(address -> flags.add("-retry-join=" + address));
+        return startAgent("client" + (otherAgents + 1), flags);
+    }
+
+    /** Like {@link #startClientAgent}, for the only server of another datacenter. */
+    public ServerProcess startDatacenter(String name, String settings) throws IOException {
+        return startAgent(name, List.of("-bootstrap", "-datacenter=" + name, "-hcl=" + settings));
+    }
+
+    private ServerProcess startAgent(String name, List<String> flags) throws IOException {
+        int host = CLIENT_HOST - otherAgents++;
+        Path own = Files.createDirectories(directory.resolve(name));
         ServerProcess agent =
                 new ServerProcess(name, own, addHost(host, own), null, flags, layout.raftMultiplier(), Map.of());
         agent.start();
@@ -239,6 +248,11 @@ public final class Cluster implements Closeable {
     /** Returns a new connection for requests that may take up to {@code limit}. */
     public HttpConnection connect(ServerProcess server, Duration limit) {
         return new HttpConnection(server.http(), "", limit, timers);
+    }
+
+    /** Returns a new connection to another program's Unix socket. */
+    public HttpConnection connect(Path socket, Duration limit) {
+        return new HttpConnection(UnixDomainSocketAddress.of(socket), "", limit, timers);
     }
 
     /** Returns a new connection whose requests target the given datacenter, or the server's own if it is empty. */

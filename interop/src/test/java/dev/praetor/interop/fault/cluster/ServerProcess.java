@@ -159,6 +159,13 @@ public final class ServerProcess implements Closeable {
         paused = false;
     }
 
+    /** Prepares a program that runs on this agent's host, and finds the agent through its environment. */
+    public ProcessBuilder program(String... command) {
+        ProcessBuilder builder = new ProcessBuilder(host.command(List.of(command)));
+        builder.environment().put("CONSUL_HTTP_ADDR", url());
+        return builder;
+    }
+
     private File logFile() {
         return directory.resolve("log").toFile();
     }

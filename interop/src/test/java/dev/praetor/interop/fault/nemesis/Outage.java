@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.awaitility.Awaitility;
 
 /**
- * The failure of the server that a client agent is using. Unlike the other faults, it also affects the server's traffic
- * with client agents, and it lasts until their clients have made progress without the server.
+ * The failure of the server that an agent is using. Unlike the other faults, it also affects the server's traffic
+ * with client agents and other datacenters, and it lasts until their clients have made progress without the server.
  */
 public final class Outage implements Nemesis {
 
@@ -54,20 +55,35 @@ public final class Outage implements Nemesis {
         FULL_DISK
     }
 
-    /** @param gossip whether the fault hits the server of the agent with gossip, or that of the other agent */
-    private record Case(Victim role, Kind kind, boolean gossip) {
+    /** The agent whose server fails. */
+    private enum User {
+        WITH_GOSSIP,
+        WITHOUT_GOSSIP,
+        FEDERATED
+    }
+
+    private record Case(Victim role, Kind kind, User user) {
         String name() {
-            String fault = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-            return "outage " + role.label() + " " + fault + (gossip ? " with gossip" : " without gossip");
+            String fault = (kind + " " + user).toLowerCase(Locale.ROOT).replace('_', ' ');
+            return "outage " + role.label() + " " + fault;
         }
     }
 
     /**
-     * The client agents of a cluster.
+     * The agents that use the servers.
      *
+     * @param otherSites the servers of other datacenters, starting with a federated one
      * @param awaitProgress returns when all their clients have finished new requests
+     * @param beforeOutage receives the server that is about to fail
+     * @param duringOutage runs while that server is still down
      */
-    public record Agents(ServerProcess withGossip, ServerProcess withoutGossip, Runnable awaitProgress) {}
+    public record Agents(
+            ServerProcess withGossip,
+            ServerProcess withoutGossip,
+            List<ServerProcess> otherSites,
+            Runnable awaitProgress,
+            Consumer<ServerProcess> beforeOutage,
+            Runnable duringOutage) {}
 
     private final Case chosen;
     private final Agents agents;
@@ -90,8 +106,11 @@ public final class Outage implements Nemesis {
         List<Case> all = new ArrayList<>();
         for (Victim role : List.of(Victim.LEADER, Victim.FOLLOWER)) {
             for (Kind kind : Kind.values()) {
-                all.add(new Case(role, kind, true));
-                all.add(new Case(role, kind, false));
+                all.add(new Case(role, kind, User.WITH_GOSSIP));
+                all.add(new Case(role, kind, User.WITHOUT_GOSSIP));
+            }
+            for (Kind kind : List.of(Kind.KILL, Kind.FREEZE, Kind.BLACK_HOLE, Kind.HUNG_DISK)) {
+                all.add(new Case(role, kind, User.FEDERATED));
             }
         }
         return all;
@@ -114,6 +133,7 @@ public final class Outage implements Nemesis {
                 .pollInSameThread()
                 .until(() -> target(cluster), Optional::isPresent)
                 .orElseThrow();
+        agents.beforeOutage().accept(server);
         context.print(name() + ": " + server.name());
         Effect effect = switch (chosen.kind()) {
             case STOP -> {
@@ -136,6 +156,7 @@ public final class Outage implements Nemesis {
             case HUNG_DISK, FAILING_DISK, FULL_DISK -> breakDisk(server, context);
         };
         agents.awaitProgress().run();
+        agents.duringOutage().run();
         context.print("the outage ends");
         cluster.heal();
         return effect;
@@ -143,7 +164,12 @@ public final class Outage implements Nemesis {
 
     /** Returns the agent's server if it has the wanted role. Otherwise moves the leadership. */
     private Optional<ServerProcess> target(Cluster cluster) throws IOException {
-        ServerProcess used = serverOf(chosen.gossip() ? agents.withGossip() : agents.withoutGossip(), cluster);
+        ServerProcess user = switch (chosen.user()) {
+            case WITH_GOSSIP -> agents.withGossip();
+            case WITHOUT_GOSSIP -> agents.withoutGossip();
+            case FEDERATED -> agents.otherSites().getFirst();
+        };
+        ServerProcess used = serverOf(user, cluster);
         ServerProcess leader = Tenure.awaitLeader(cluster);
         if ((used == leader) == (chosen.role() == Victim.LEADER)) {
             return Optional.of(used);
@@ -181,6 +207,7 @@ public final class Outage implements Nemesis {
         long dropped = cluster.droppedPackets();
         List<ServerProcess> others = new ArrayList<>(cluster.without(server));
         others.addAll(List.of(agents.withGossip(), agents.withoutGossip()));
+        others.addAll(agents.otherSites());
         for (ServerProcess other : others) {
             switch (chosen.kind()) {
                 case DEAF -> cluster.cut(other, server);
