@@ -3,6 +3,7 @@ package dev.praetor.server.ca;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Backoff;
+import dev.praetor.base.time.QueryPacing;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -12,9 +13,11 @@ import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.connect.CaTables;
 import java.time.Duration;
+import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,8 @@ final class PrimaryRootWatch implements LeaderTask {
     private final BooleanSupplier primaryRunsConsul;
     private final LongConsumer initialize;
     private final TaskSchedule schedule;
+    private final QueryPacing pacing = new QueryPacing(BACKOFF);
+    private final RandomGenerator random = new Random();
     private long term;
     private @Nullable Reply<IndexedCARoots> query;
 
@@ -42,15 +47,16 @@ final class PrimaryRootWatch implements LeaderTask {
     @Override
     public void start(long newTerm) {
         term = newTerm;
-        watch(0, 0);
+        pacing.reset();
+        watch();
     }
 
-    private void watch(long index, int failures) {
+    private void watch() {
         if (CaTables.config(tools.state()) != null) {
             return;
         }
         if (!tools.primary().isKnown()) {
-            schedule.after(BACKOFF.first(), () -> watch(0, 0));
+            schedule.after(BACKOFF.first(), this::watch);
             return;
         }
         DCSpecificRequest request = new DCSpecificRequest(
@@ -58,7 +64,7 @@ final class PrimaryRootWatch implements LeaderTask {
                 null,
                 QuerySourceCodec.ZERO,
                 "",
-                new QueryOptionsBuilder().minQueryIndex(index).build());
+                new QueryOptionsBuilder().minQueryIndex(pacing.index()).build());
         Executor callbacks = schedule.callbacks();
         // Consul creates its root at startup, so a read has no side effect there.
         query = tools.primary()
@@ -68,10 +74,9 @@ final class PrimaryRootWatch implements LeaderTask {
         query.whenDone(outcome -> callbacks.execute(() -> {
             if (!(outcome instanceof Outcome.Success<IndexedCARoots>(IndexedCARoots roots))) {
                 // The replicators report an unreachable primary, and one without a mesh is not an error.
-                schedule.after(BACKOFF.exact(failures + 1L), () -> watch(0, failures + 1));
+                schedule.after(pacing.failed(random), this::watch);
             } else if (roots.active() == null) {
-                schedule.after(
-                        BACKOFF.first(), () -> watch(Math.max(1, roots.meta().index()), 0));
+                schedule.after(pacing.responded(roots.meta().index(), Duration.ZERO, Duration.ZERO), this::watch);
             } else {
                 initialize.accept(term);
             }
