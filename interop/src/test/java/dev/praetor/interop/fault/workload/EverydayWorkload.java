@@ -65,7 +65,7 @@ public record EverydayWorkload(Senders senders) {
                 (http, _) -> assertThat(ok(http.get("/v1/query/" + name + "/execute")))
                         .contains("external-" + name));
         senders.lookUp(entrance, "prepared query in DNS", name + ".query.consul.");
-        senders.start(entrance, "uncached token", (http, _) -> useNewToken(http));
+        senders.start(entrance, "uncached token", (http, _) -> useNewToken(http, senders.isServer(entrance)));
     }
 
     void holdLock(Entrance entrance) throws IOException {
@@ -77,10 +77,14 @@ public record EverydayWorkload(Senders senders) {
     }
 
     /** The agent authorizes this endpoint itself, so it has to look up the token. */
-    private static void useNewToken(HttpConnection http) throws IOException {
+    private static void useNewToken(HttpConnection http, boolean onServer) throws IOException {
         String secret = Senders.retry(
                         () -> http.put("/v1/acl/token", "{\"Policies\": [{\"Name\": \"global-management\"}]}"))
                 .replaceAll("(?s).*\"SecretID\": ?\"([^\"]+)\".*", "$1");
+        if (onServer) {
+            // The promise excepts a token that the server has not replicated yet.
+            Senders.retry(() -> http.stream("/v1/acl/token/self?stale", "X-Consul-Token: " + secret + "\r\n", _ -> {}));
+        }
         assertThat(ok(http.stream("/v1/agent/members", "X-Consul-Token: " + secret + "\r\n", _ -> {})))
                 .contains("\"Name\"");
     }

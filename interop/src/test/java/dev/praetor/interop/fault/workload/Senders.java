@@ -100,6 +100,10 @@ public final class Senders implements AutoCloseable {
                 .until(observer, seen -> seen.contains(expected));
     }
 
+    boolean isServer(Entrance entrance) {
+        return cluster.servers().contains(entrance.agent().get());
+    }
+
     HttpConnection connect(ServerProcess agent) {
         HttpConnection connection = cluster.connect(agent, TIMEOUT);
         onClose(connection::close);
@@ -155,10 +159,17 @@ public final class Senders implements AutoCloseable {
 
     private Sender sender(Entrance entrance, String kind, Requests requests) {
         Map<ServerProcess, HttpConnection> connections = new HashMap<>();
-        Sender sender = new Sender(
-                kind + " on " + entrance.name(),
-                () -> connections.computeIfAbsent(entrance.agent().get(), this::connect),
-                requests);
+        Supplier<HttpConnection> connection = () -> {
+            ServerProcess agent = entrance.agent().get();
+            // A server that is not in use may restart, which would break an idle connection.
+            connections.forEach((other, idle) -> {
+                if (other != agent) {
+                    idle.close();
+                }
+            });
+            return connections.computeIfAbsent(agent, this::connect);
+        };
+        Sender sender = new Sender(kind + " on " + entrance.name(), connection, requests);
         senders.add(sender);
         return sender;
     }

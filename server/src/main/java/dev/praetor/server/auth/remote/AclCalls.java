@@ -23,6 +23,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.TokenResolver;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * The RPCs that resolve a token on remote servers (wire-rpc.md section 5, ACL). Each call authenticates with the token
@@ -38,8 +39,8 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
     private static final String DENIED = "Permission denied";
 
     Reply<ACLToken> token(String secret) {
-        ACLTokenGetRequest request =
-                new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, false, targetDatacenter, options(secret));
+        Function<QueryOptions, ACLTokenGetRequest> request =
+                options -> new ACLTokenGetRequest(secret, ACLTokenGetRequest.SECRET, false, targetDatacenter, options);
         return call(AclMethods.TOKEN_READ, request, secret).map(response -> requireValid(response, secret));
     }
 
@@ -57,21 +58,34 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
     }
 
     Reply<List<ACLPolicy>> policies(ACLToken token, List<String> ids) {
-        ACLPolicyBatchGetRequest request =
-                new ACLPolicyBatchGetRequest(ids, targetDatacenter, options(token.secretId()));
+        Function<QueryOptions, ACLPolicyBatchGetRequest> request =
+                options -> new ACLPolicyBatchGetRequest(ids, targetDatacenter, options);
         return call(AclMethods.POLICY_RESOLVE, request, token.secretId()).map(response -> orEmpty(response.policies()));
     }
 
     Reply<List<ACLRole>> roles(ACLToken token, List<String> ids) {
-        ACLRoleBatchGetRequest request = new ACLRoleBatchGetRequest(ids, targetDatacenter, options(token.secretId()));
+        Function<QueryOptions, ACLRoleBatchGetRequest> request =
+                options -> new ACLRoleBatchGetRequest(ids, targetDatacenter, options);
         return call(AclMethods.ROLE_RESOLVE, request, token.secretId()).map(response -> orEmpty(response.roles()));
     }
 
-    private static QueryOptions options(String secret) {
-        return new QueryOptionsBuilder().token(secret).allowStale(true).build();
+    /**
+     * Reads from any server, but lets the leader confirm that a token is unknown, because a server with a hung disk or in an
+     * election can lack a new one. Without a leader the rejection stands, or the down policy could revive a revoked token.
+     */
+    private <Q, R> Reply<R> call(Method<Q, R> method, Function<QueryOptions, Q> request, String secret) {
+        return send(method, request.apply(options(secret, true)), secret)
+                .otherwise(stale -> ErrorCode.of(stale).isAclNotFound()
+                        ? send(method, request.apply(options(secret, false)), secret)
+                                .otherwise(_ -> Reply.failed(stale))
+                        : Reply.failed(stale));
     }
 
-    private <Q, R> Reply<R> call(Method<Q, R> method, Q request, String secret) {
+    private static QueryOptions options(String secret, boolean stale) {
+        return new QueryOptionsBuilder().token(secret).allowStale(stale).build();
+    }
+
+    private <Q, R> Reply<R> send(Method<Q, R> method, Q request, String secret) {
         PendingReply<RpcResponse<R>> onExecutor = new PendingReply<>();
         router.call(method, request, Caller.SELF)
                 .whenDone(outcome -> executor.execute(() -> onExecutor.complete(outcome)));

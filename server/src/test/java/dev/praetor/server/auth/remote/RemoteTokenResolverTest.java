@@ -7,6 +7,10 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.Method;
+import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.RemoteObserver;
@@ -16,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +103,32 @@ class RemoteTokenResolverTest {
         assertThat(resolve("t")).isEqualTo("accessor of t n");
         assertThat(server.calls)
                 .containsExactly("TokenRead", "PolicyResolve", "TokenRead", "RoleResolve", "PolicyResolve");
+    }
+
+    @Test
+    void theLeaderConfirmsThatATokenIsUnknown() {
+        FakeAclServer lagging = new FakeAclServer();
+        lagging.policy("q", "node \"n\" { policy = \"read\" }");
+        lagging.role("r", "q");
+        Router byConsistency = new Router() {
+            @Override
+            public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
+                boolean stale = Objects.requireNonNull(method.routing().options())
+                        .apply(request)
+                        .allowStale();
+                return (stale ? lagging : server).call(method, request, caller);
+            }
+        };
+        resolver = new RemoteTokenResolver(
+                new RemoteSettings(false, "allow", AclTtls.DEFAULT),
+                new AclCalls(byConsistency, "dc1", "dc1", Runnable::run),
+                () -> AclLookup.EMPTY,
+                RemoteObserver.NONE,
+                clock);
+
+        assertThat(resolve("t")).isEqualTo("accessor of t n");
+        server.failure = "No cluster leader";
+        assertThat(resolve("revoked")).isEqualTo("ACL not found");
     }
 
     @Test
