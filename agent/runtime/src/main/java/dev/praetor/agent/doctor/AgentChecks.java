@@ -4,6 +4,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.join.CredentialFiles;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.tls.CertificateExpiry;
 import dev.praetor.agent.tls.CertificateExpiryMonitor;
@@ -62,7 +63,7 @@ record AgentChecks(
                 .sorted(Comparator.comparing(CertificateExpiry::notAfter))
                 .toList()) {
             String expires = describe(each) + " expires at " + each.notAfter();
-            if (each.level(thresholds, now) != null) {
+            if (each.level(thresholds, now) != null && !isClusterCa(each)) {
                 return Problem.CERTIFICATE_EXPIRING.observed(expires, each.setting());
             }
             if (each.isRenewalOverdue(now)) {
@@ -72,6 +73,12 @@ record AgentChecks(
         return Observation.ok(
                 "certificates",
                 "No certificate has expired; " + describe(first) + " is the first to expire, at " + first.notAfter());
+    }
+
+    /** The servers report this CA, whose fix is a rotation instead of a new file. */
+    private boolean isClusterCa(CertificateExpiry certificate) {
+        return CredentialFiles.of(config) != null
+                && certificate.file().equals(config.tls().internalRpc().caFile());
     }
 
     private String describe(CertificateExpiry certificate) {
