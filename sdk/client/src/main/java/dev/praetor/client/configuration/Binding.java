@@ -90,7 +90,7 @@ final class Binding<T> implements Decoder<T>, Visibility {
     }
 
     @Override
-    public boolean isAccepted() {
+    public boolean maySave() {
         return reports == null || (index == received && rejection.isEmpty());
     }
 

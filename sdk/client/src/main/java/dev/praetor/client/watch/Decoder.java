@@ -26,7 +26,7 @@ public interface Decoder<T> {
     }
 
     /** Returns whether the last response may become the last known data. */
-    default boolean isAccepted() {
+    default boolean maySave() {
         return true;
     }
 

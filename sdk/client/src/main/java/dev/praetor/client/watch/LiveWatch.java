@@ -129,8 +129,8 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
     }
 
     @Override
-    public boolean isAccepted() {
-        return decoder.isAccepted();
+    public boolean maySave() {
+        return decoder.maySave();
     }
 
     @Override

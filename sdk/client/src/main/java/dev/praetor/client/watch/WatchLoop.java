@@ -355,7 +355,7 @@ public final class WatchLoop {
     /** Passes on the latest changed response, once every listener has accepted it. */
     void save() {
         for (WatchLoopListener listener : listeners) {
-            if (!listener.isAccepted()) {
+            if (!listener.maySave()) {
                 return;
             }
         }

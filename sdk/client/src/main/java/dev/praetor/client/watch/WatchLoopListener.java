@@ -24,8 +24,8 @@ public interface WatchLoopListener {
     /** Called when the query succeeds again after a warning, even if its result has not changed. */
     default void onRecovery() {}
 
-    /** See {@link Decoder#isAccepted}. */
-    default boolean isAccepted() {
+    /** See {@link Decoder#maySave}. */
+    default boolean maySave() {
         return true;
     }
 
