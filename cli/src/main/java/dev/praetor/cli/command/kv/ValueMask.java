@@ -56,7 +56,11 @@ final class ValueMask {
                 return word.replace(candidate, MASK);
             }
         }
-        return PART.matcher(word).replaceAll(part -> isValue(part.group()) ? MASK : part.group());
+        return PART.matcher(word).replaceAll(part -> {
+            // In a quoted file, the letter of an escaped line break or tab runs into the next word.
+            boolean escaped = word.startsWith("\\", part.start() - 1);
+            return isValue(part.group()) || (escaped && isValue(part.group().substring(1))) ? MASK : part.group();
+        });
     }
 
     private boolean isValue(String word) {

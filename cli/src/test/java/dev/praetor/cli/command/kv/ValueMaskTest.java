@@ -17,6 +17,7 @@ final class ValueMaskTest {
         dsn = "root:Zq1new@tcp(db)/x"   | dial root/Zq1new failed           | dial ***/*** failed
         <p name="key" value="s3cret"/>  | For input string: 's3cret'        | For input string: '***'
         c2VjcmV0cw==                    | unknown token c2VjcmV0...         | unknown token ***...
+        requirepass\thunter2            | bad line 'requirepass\\thunter2'  | bad line '***\\***'
         apikey123:x                     | no user apikey123                 | no user ***
         """)
     void masksValuesButNotNames(String value, String reason, String expected) {
