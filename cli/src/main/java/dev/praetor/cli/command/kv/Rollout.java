@@ -59,6 +59,7 @@ final class Rollout implements Judgment {
     private Duration now = Duration.ZERO;
     private @Nullable Failure failure;
     private boolean decided;
+    private boolean unreadable;
 
     /**
      * @param before the reports from before the write
@@ -91,6 +92,11 @@ final class Rollout implements Judgment {
     @Override
     public void update(List<InstanceReport> reports, Duration elapsed) {
         now = elapsed;
+        if (unreadable && observedUntil != null) {
+            // After an outage, the servers have the health from before it until the agents have synced again.
+            observedUntil = now.plus(limits.observation());
+        }
+        unreadable = false;
         Map<Follower.Id, Follower> current = Follower.group(reports, selected);
         seenHealthy.retainAll(current.keySet());
         turnedCritical.retainAll(current.keySet());
@@ -202,6 +208,7 @@ final class Rollout implements Judgment {
     @Override
     public void unreadable(String error, Duration elapsed) {
         now = elapsed;
+        unreadable = true;
         if (hasReached(
                 observedUntil == null ? limits.reports() : limits.reports().plus(limits.observation()))) {
             String message = "the reports could not be read: " + error;
@@ -226,7 +233,11 @@ final class Rollout implements Judgment {
     }
 
     boolean isObserving() {
-        return observedUntil != null && !hasReached(observedUntil);
+        return !unreadable && observedUntil != null && !hasReached(observedUntil);
+    }
+
+    boolean isUnreadable() {
+        return unreadable;
     }
 
     int count(String status) {

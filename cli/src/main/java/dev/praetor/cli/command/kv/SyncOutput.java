@@ -85,6 +85,10 @@ final class SyncOutput {
         }
         wasObserving = rollout.isObserving();
         nextProgress = elapsed.plus(PROGRESS_INTERVAL);
+        if (rollout.isUnreadable()) {
+            println("Cannot read the reports, retrying.");
+            return;
+        }
         int pending = rollout.count(Verdict.PENDING);
         String awaited = pending == 0 ? "healthy instances" : KeyFiles.count(pending, "report");
         long seconds =

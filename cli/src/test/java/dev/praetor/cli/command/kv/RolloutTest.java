@@ -211,6 +211,20 @@ final class RolloutTest {
     }
 
     @Test
+    void observesAgainAfterAnOutage() {
+        for (boolean healthy : List.of(true, false)) {
+            Rollout rollout = start(0, applied("a", OLD));
+            step(rollout, 1, applied("a", WRITTEN));
+            rollout.unreadable("no leader", Duration.ofSeconds(20));
+            assertThat(rollout.isObserving()).isFalse();
+            assertThat(step(rollout, 40, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
+            assertThat(step(rollout, 69, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
+            assertThat(step(rollout, 70, healthy ? applied("a", WRITTEN) : critical("a", WRITTEN)))
+                    .isEqualTo(healthy ? Result.WORKS : Result.UNDONE);
+        }
+    }
+
+    @Test
     void anObservationWithoutReadingsProvesNothing() {
         Rollout rollout = start(0, applied("a", OLD));
         step(rollout, 1, applied("a", WRITTEN));
