@@ -108,7 +108,9 @@ public enum Syntax {
             case PROPERTIES -> PropertiesSyntax.check(bytes);
             case HCL -> HclSyntax.check(bytes);
             case TOML -> TomlSyntax.check(text);
-            case XML -> XmlSyntax.check(text);
+            // XML allows neither NUL nor ESC, but UTF-32 and ISO-2022 have these bytes and can pass for UTF-8.
+            case XML ->
+                text.indexOf(0) >= 0 || text.indexOf(0x1b) >= 0 ? XmlSyntax.check(bytes) : XmlSyntax.check(text);
             case TEXT, NONE -> null;
         };
     }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.build.Seed;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -153,6 +154,12 @@ final class SyntaxTest {
 
     @Test
     void checksXmlInTheEncodingThatItDeclares() {
+        for (String encoding : List.of("ISO-2022-JP", "UTF-32BE")) {
+            String document = "<?xml version='1.0' encoding='" + encoding + "'?><a>\u672c</a>";
+            assertThat(check("a.xml", document.getBytes(Charset.forName(encoding))))
+                    .as(encoding)
+                    .isEqualTo("valid");
+        }
         assertThat(check("a.xml", "<a/>".getBytes(UTF_16))).isEqualTo("valid");
         assertThat(check("a.xml", "<?xml version='1.0' encoding='ISO-8859-1'?><l:a>\u00e9</l:a>".getBytes(ISO_8859_1)))
                 .isEqualTo("valid");
