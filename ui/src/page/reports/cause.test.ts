@@ -31,6 +31,13 @@ it.each([
     expect(causeOf({ Prefix: 'shop/', Reason }, RECORDS)).toMatchObject({ record: { Index }, selection });
 });
 
+it('blames the first import only if nothing has changed since', () => {
+    const report = { Prefix: 'shop/', Reason: 'pool.size is less than the idle count' };
+    const imported = RECORDS.slice(-2).map((record): HistoryRecord => ({ ...record, Op: 'create' }));
+    expect(causeOf(report, [edit(7, 'shop/pool/idle'), ...imported])?.record.Index).toBe(7);
+    expect(causeOf(report, imported)?.record.Index).toBe(6);
+});
+
 it('selects all keys of a change, and none outside the prefix', () => {
     const prefixOf = (records: HistoryRecord[]) => causeOf({ Prefix: 'a/shop', Reason: '' }, records)?.selection.prefix;
     expect(prefixOf([edit(1, 'a/shop.yml'), edit(1, 'a/shop-eu.yml')])).toBe('a/shop');

@@ -19,7 +19,8 @@ export interface Cause {
 
 /**
  * An instance repeats its rejection after every later change, so the newest change need not be the cause. The newest
- * change of a key that the reason names is therefore preferred.
+ * change of a key that the reason names is therefore preferred. The write that first filled the prefix is not: a reason
+ * may name a key that nobody has edited since, and undoing that write would delete the configuration.
  *
  * @param records of the report's prefix up to its index, newest first
  */
@@ -31,7 +32,8 @@ export function causeOf(
     const dotted = (name: string) => `.${name.replaceAll('/', '.')}`;
     const names = (Reason.match(/[\w-]+(?:[./][\w-]+)+/g) ?? []).map(dotted);
     const edits = records.filter(({ Before, After }) => !Before || !After || Before.Value !== After.Value);
-    const record = edits.find(({ Name }) => names.some((name) => dotted(Name).endsWith(name))) ?? edits[0];
+    const later = edits.filter(({ Op, Index }) => Op !== 'create' || Index !== records.at(-1)?.Index);
+    const record = later.find(({ Name }) => names.some((name) => dotted(Name).endsWith(name))) ?? edits[0];
     if (record === undefined) {
         return undefined;
     }
