@@ -47,6 +47,9 @@ final class Rollout implements Judgment {
     /** @param isNew whether it began with the write */
     record Failure(String message, boolean isNew) {}
 
+    /** If the last reading of an observation is later than this, the servers were frozen or had no leader. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(2);
+
     private final Predicate<InstanceReport> selected;
     private final Predicate<InstanceReport> hasSeen;
     private final Limits limits;
@@ -91,8 +94,11 @@ final class Rollout implements Judgment {
 
     @Override
     public void update(List<InstanceReport> reports, Duration elapsed) {
+        boolean stalled = isObserving()
+                && elapsed.compareTo(deadline().plus(MAX_DELAY)) > 0
+                && elapsed.compareTo(limits.reports().plus(limits.observation())) < 0;
         now = elapsed;
-        if (unreadable && observedUntil != null) {
+        if ((unreadable || stalled) && observedUntil != null) {
             // After an outage, the servers have the health from before it until the agents have synced again.
             observedUntil = now.plus(limits.observation());
         }

@@ -225,6 +225,15 @@ final class RolloutTest {
     }
 
     @Test
+    void observesAgainAfterALateReadingWhileTimeRemains() {
+        Rollout rollout = start(0, applied("a", OLD));
+        step(rollout, 1, applied("a", WRITTEN));
+        assertThat(step(rollout, 35, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
+        assertThat(step(rollout, 70, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
+        assertThat(step(rollout, 105, applied("a", WRITTEN))).isEqualTo(Result.WORKS);
+    }
+
+    @Test
     void anObservationWithoutReadingsProvesNothing() {
         Rollout rollout = start(0, applied("a", OLD));
         step(rollout, 1, applied("a", WRITTEN));
