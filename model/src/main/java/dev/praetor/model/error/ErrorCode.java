@@ -141,6 +141,11 @@ public enum ErrorCode {
         return this == TOKEN_NOT_FOUND || this == ACL_OBJECT_NOT_FOUND || this == AUTH_METHOD_NOT_FOUND;
     }
 
+    /** Returns whether a rate limit rejected the request. */
+    public boolean isRateLimit() {
+        return this == RATE_LIMITED || this == LEADER_RATE_LIMITED;
+    }
+
     /** Returns whether ACLs rejected the request, which is status 403 over HTTP. */
     public boolean isDenial() {
         return this == PERMISSION_DENIED || isAclNotFound();

@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.heartbeat.HeartbeatAgent;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
 import dev.praetor.model.heartbeat.HeartbeatResponse;
@@ -86,13 +87,15 @@ record HeartbeatTokens(ServerContext context, VerifiedAgents verified, Supplier<
         return verdict;
     }
 
-    /** Every error is a rejection, so that no choice of token avoids the grace period's end. */
+    /** Every error but a rate limit is a rejection, so that no choice of token avoids the grace period's end. */
     private Outcome<Verdict> judge(HeartbeatRequest request, Outcome<Permissions> outcome) {
         return switch (outcome) {
             case Outcome.Success<Permissions>(Permissions permissions) ->
                 permissions.isFallback()
                         ? excuse(request, unavailable())
                         : new Outcome.Success<>(new Verdict(!verified.renew(request, now()), Grace.NOT_NEEDED));
+            case Outcome.Failure<Permissions>(Throwable cause)
+            when ErrorCode.of(cause).isRateLimit() -> excuse(request, cause);
             case Outcome.Failure<Permissions>(Throwable cause) -> {
                 if (verified.reject(request, String.valueOf(cause.getMessage()))) {
                     LOG.atWarn()

@@ -8,6 +8,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.build.Seed;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
 import dev.praetor.model.heartbeat.HeartbeatRequestBuilder;
@@ -18,6 +19,7 @@ import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.HeartbeatMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
@@ -44,7 +46,8 @@ class HeartbeatTokensTest {
         HEALTHY,
         SLOW,
         SILENT,
-        DOWN
+        DOWN,
+        RATE_LIMITED
     }
 
     private Primary primary = Primary.HEALTHY;
@@ -68,6 +71,7 @@ class HeartbeatTokensTest {
                         Reply.by(task -> fleet.cluster.timers.schedule(Duration.ofSeconds(4), task), () -> of(secret));
                     case SILENT -> new PendingReply<>();
                     case DOWN -> Reply.of(new Permissions(Authorizer.nothing(), Permissions.FALLBACK_ACCESSOR));
+                    case RATE_LIMITED -> Reply.failed(new RpcException(ErrorCode.RATE_LIMITED, "rate limit exceeded"));
                 };
             }
         };
@@ -112,7 +116,7 @@ class HeartbeatTokensTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SILENT", "DOWN"})
+    @EnumSource(names = {"SILENT", "DOWN", "RATE_LIMITED"})
     void agentStaysAliveWhileItsTokenCannotBeVerifiedAndFailsWhenItDies(Primary outage) {
         Agent released = fleet.join(Fleet.details("old", 2), createToken("old").secretId(), Fleet.SERVERS);
         released.isOldRelease = true;
@@ -172,7 +176,7 @@ class HeartbeatTokensTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SILENT", "DOWN"})
+    @EnumSource(names = {"SILENT", "DOWN", "RATE_LIMITED"})
     void agentOutlivesARestartOfEveryServerWhileItsTokenCannotBeVerified(Primary outage) {
         primary = outage;
         fleet.kill(web.server());

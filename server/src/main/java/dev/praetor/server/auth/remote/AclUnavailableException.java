@@ -15,10 +15,6 @@ final class AclUnavailableException extends RuntimeException implements CodedErr
         this.code = code;
     }
 
-    boolean isRateLimit() {
-        return code == ErrorCode.RATE_LIMITED || code == ErrorCode.LEADER_RATE_LIMITED;
-    }
-
     @Override
     public ErrorCode code() {
         return code;

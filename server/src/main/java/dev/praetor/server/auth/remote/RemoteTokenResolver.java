@@ -137,7 +137,7 @@ public final class RemoteTokenResolver {
     private Reply<Permissions> resolve(String secret, int attempts) {
         return token(secret).then(this::permissions).otherwise(cause -> switch (cause) {
             // The servers are up, so the down policy would deny a valid token, or allow an invalid one.
-            case AclUnavailableException busy when busy.isRateLimit() -> Reply.failed(RpcException.from(busy));
+            case AclUnavailableException busy when busy.code().isRateLimit() -> Reply.failed(RpcException.from(busy));
             case AclUnavailableException unavailable -> Reply.of(applyDownPolicy(cause));
             case RpcException rejection -> {
                 tokens.remove(secret);
