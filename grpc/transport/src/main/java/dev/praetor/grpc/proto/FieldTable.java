@@ -33,8 +33,6 @@ public final class FieldTable {
     /** The former numbers of fields, by position in the table. */
     private final Map<Integer, Integer> formerNumbers = new TreeMap<>();
 
-    private @Nullable String sizeComponent;
-
     FieldTable() {}
 
     /** Adds a field that decodes to its default value, such as an empty message, when it is absent. */
@@ -96,12 +94,6 @@ public final class FieldTable {
         return this;
     }
 
-    /** Names an {@code int} component that receives the encoded size of a decoded message, in bytes. */
-    public FieldTable sizeIn(String component) {
-        sizeComponent = component;
-        return this;
-    }
-
     private FieldTable add(Field field) {
         rows.add(new Row(field, field.name().replace("_", ""), null));
         return this;
@@ -113,10 +105,5 @@ public final class FieldTable {
 
     List<Row> rows() {
         return rows;
-    }
-
-    @Nullable
-    String sizeComponent() {
-        return sizeComponent;
     }
 }

@@ -41,8 +41,6 @@ final class RecordCodec {
     /** The constructor arguments for components without a field. */
     private final @Nullable Object[] defaults;
 
-    private final int sizeComponent;
-
     /**
      * @throws IllegalArgumentException if the table does not match the record
      */
@@ -74,8 +72,6 @@ final class RecordCodec {
                 .map(former ->
                         new Alias(rows.get(former.getKey()).field().withNumber(former.getValue()), former.getKey()))
                 .toArray(Alias[]::new);
-        String size = table.sizeComponent();
-        sizeComponent = size == null ? -1 : indexOf(type, components, size, int.class);
     }
 
     private static @Nullable Object zeroOf(Class<?> type) {
@@ -162,8 +158,6 @@ final class RecordCodec {
         /** The results of {@link Field#read}, by position in the table. */
         private final @Nullable Object[] values;
 
-        private int size;
-
         private Partial(int fields) {
             values = new Object[fields];
         }
@@ -176,7 +170,6 @@ final class RecordCodec {
     /** Reads a message. As protobuf specifies, unknown fields and fields of another wire type are skipped. */
     void read(MessageReader in, Partial partial) {
         in.chargeRecord(defaults.length);
-        partial.size += in.remaining();
         for (int number = in.next(); number != 0; number = in.next()) {
             int index = Arrays.binarySearch(numbers, number);
             if (index < 0
@@ -219,9 +212,6 @@ final class RecordCodec {
             if (binding.component() >= 0) {
                 arguments[binding.component()] = binding.field().finish(partial.values[index]);
             }
-        }
-        if (sizeComponent >= 0) {
-            arguments[sizeComponent] = partial.size;
         }
         try {
             return constructor.newInstance(arguments);

@@ -31,8 +31,7 @@ final class MessageTypeTest {
             .repeated(3, "Labels", Scalar.STRING)
             .heldIn("tags")
             .nullable()
-            .constant(4, "Version", Scalar.INT32, 7)
-            .sizeIn("size"));
+            .constant(4, "Version", Scalar.INT32, 7));
 
     @Test
     void absentFieldsGetTheirDefaults() {
@@ -40,11 +39,11 @@ final class MessageTypeTest {
     }
 
     @Test
-    void writesConstantsAndRecordsTheSize() {
+    void writesConstants() {
         byte[] encoded = SAMPLE.encode(new Sample("a", Duration.ZERO, List.of(""), 5, 0));
 
         assertThat(HexFormat.of().formatHex(encoded)).isEqualTo("0a0161" + "1200" + "1a00" + "2007");
-        assertThat(SAMPLE.decode(encoded)).isEqualTo(new Sample("a", Duration.ZERO, List.of(""), 0, 9));
+        assertThat(SAMPLE.decode(encoded)).isEqualTo(new Sample("a", Duration.ZERO, List.of(""), 0, 0));
     }
 
     @Test
