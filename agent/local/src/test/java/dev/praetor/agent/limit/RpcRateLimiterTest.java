@@ -153,7 +153,7 @@ class RpcRateLimiterTest {
         for (Method<?, ?> method : AllMethods.list()) {
             String name = method.name();
             boolean exempt = name.matches(
-                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|Server(Status|Settings)|Doctor|Recover.*|CompareReplicas|Replica(Report|Hashes)|.*Journal.*|.*Probes|Heartbeat|ReportAgents|ConfirmAgentReports|FindRivalAgent|(Plan|Expect)Restart)");
+                    "(Status|Operator|FederationState)\\..*|Praetor\\.(SupportedFeatures|Server(Status|Settings)|Doctor|LeaderFindings|Recover.*|CompareReplicas|Replica(Report|Hashes)|.*Journal.*|.*Probes|Heartbeat|ReportAgents|ConfirmAgentReports|FindRivalAgent|(Plan|Expect)Restart)");
             boolean writes = name.matches(
                             "Peering\\.(GenerateToken|Establish|ExchangeSecret)|ClusterCA\\.(Rotate|Confirm)|Join\\.(TokenCreate|Enroll|AgentToken)|ACL\\.OIDC(AuthURL|Callback)|Praetor\\.((Report|Offer)Backups|(Offer|Adopt)Settings|Migration(Run|Back)|Rollback|SyncKeys|CheckSync|EraseHistory|SetExpiringKey|FinishUpgrade|ForceLeave.*)")
                     || !name.equals("Join.Renew")
