@@ -35,6 +35,7 @@ final class OrderedResponsesTest {
             "Praetor.Features",
             "Praetor.OIDCMethods",
             "Praetor.ReplicaReport",
+            "Praetor.StoredRoots",
             "PreparedQuery.Explain",
             "PreparedQuery.Get",
             "PreparedQuery.List",
