@@ -174,7 +174,7 @@ public final class AgentTokens {
         target.write(fromApi);
     }
 
-    /** Returns the token that was set for one purpose, or an empty string. No other token stands in for it. */
+    /** Returns the token that was set for one purpose, or an empty string. Never falls back to another token. */
     public String secret(AgentToken kind) {
         StoredToken token = tokensByKind.get(kind);
         return token == null ? "" : token.secret();

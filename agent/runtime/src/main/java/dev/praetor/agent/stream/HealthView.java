@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * could say that the token has changed.
  *
  * <p>Thread-safe. The lock is not held during callbacks.
+ *
+ * <p>This class exceeds 500 lines because one lock must cover the stream, the instances and the waiting readers.
  */
 final class HealthView {
 

@@ -299,7 +299,7 @@ class OutgoingTlsTest {
         return generator.generateKeyPair();
     }
 
-    /** A gateway only passes bytes on, so each server can stand in for its own. */
+    /** A gateway only forwards bytes, so each server can act as its own gateway. */
     private static final class OwnGateway implements GatewayRoutes {
         @Override
         public boolean isBehindGateway(ServerAddress server) {
