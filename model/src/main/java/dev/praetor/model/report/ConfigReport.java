@@ -2,8 +2,11 @@ package dev.praetor.model.report;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.text.Excerpt;
+import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
+import dev.praetor.model.wire.OmitEmpty;
 import dev.praetor.model.wire.Unsigned;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param node the instance's node; in an HTTP request, empty for an instance of the agent that receives it
  * @param index the index of the read that returned the keys
  * @param reason user text
+ * @param candidate the {@link Candidate#HEADER} of that read; empty if the instance cannot be a canary
  */
 @GoStruct("ConfigReport")
 public record ConfigReport(
@@ -23,7 +27,8 @@ public record ConfigReport(
         String prefix,
         @Unsigned long index,
         String status,
-        String reason) {
+        String reason,
+        @Addition(json = true) @OmitEmpty String candidate) {
 
     public static final String PATH = "/v1/praetor/config-reports";
 
@@ -39,6 +44,11 @@ public record ConfigReport(
 
     private static final Set<String> STATUSES = Set.of(APPLIED, REJECTED, RESTART_NEEDED);
 
+    public ConfigReport(
+            String node, String serviceId, String prefix, @Unsigned long index, String status, String reason) {
+        this(node, serviceId, prefix, index, status, reason, "");
+    }
+
     /** Returns why this report is invalid, or null. */
     public @Nullable String violation() {
         String violation = subjectViolation();
@@ -47,6 +57,10 @@ public record ConfigReport(
         }
         if (!STATUSES.contains(status)) {
             return "Invalid Status " + GoQuote.quote(Excerpt.of(status)) + ": use applied, rejected or restart-needed";
+        }
+        if (isOnCandidate() && !Candidate.isId(candidate)) {
+            return "Invalid Candidate " + GoQuote.quote(Excerpt.of(candidate)) + ": pass the " + Candidate.HEADER
+                    + " header of the response that had the keys";
         }
         return index == 0 ? "Missing Index: pass the X-Consul-Index header of the response that had the keys" : null;
     }
@@ -80,10 +94,23 @@ public record ConfigReport(
             line.append(printable);
         }
         return new ConfigReport(
-                node, serviceId, prefix, index, status, line.toString().strip());
+                node, serviceId, prefix, index, status, line.toString().strip(), candidate);
     }
 
     public ConfigReport onNode(String other) {
-        return new ConfigReport(other, serviceId, prefix, index, status, reason);
+        return new ConfigReport(other, serviceId, prefix, index, status, reason, candidate);
+    }
+
+    public ConfigReport withCandidate(String other) {
+        return new ConfigReport(node, serviceId, prefix, index, status, reason, other);
+    }
+
+    /** Returns whether this report is about a candidate, and so says nothing about the stored version. */
+    public boolean isOnCandidate() {
+        return !candidate.isEmpty() && !candidate.equals(Candidate.NONE);
+    }
+
+    public boolean rejectsStoredVersion() {
+        return status.equals(REJECTED) && !isOnCandidate();
     }
 }

@@ -1,14 +1,19 @@
 package dev.praetor.model.report;
 
+import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Key;
+import dev.praetor.model.wire.OmitEmpty;
 import dev.praetor.model.wire.Unsigned;
 
 /**
  * A {@link ConfigReport} with the current state of its instance and prefix.
  *
  * @param health the worst status of the checks of the instance and its node
- * @param pending whether a key under the prefix was written or deleted after {@code index}
+ * @param pending whether a key under the prefix was written or deleted after {@code index}, or the instance has yet
+ *     to report on the start or end of a candidate
+ * @param rejectedSince in a rejection of the stored version, the index of the first in this run of rejections; else 0
+ * @param acceptedIndex in such a rejection, the index of the last version that was not rejected; 0 if unknown
  */
 @GoStruct("InstanceReport")
 public record InstanceReport(
@@ -21,7 +26,24 @@ public record InstanceReport(
         String reason,
         String health,
         boolean pending,
-        @Unsigned long modifyIndex) {
+        @Unsigned long modifyIndex,
+        @OmitEmpty String candidate,
+        @OmitEmpty @Unsigned long rejectedSince,
+        @OmitEmpty @Unsigned long acceptedIndex) {
+
+    public InstanceReport(
+            String node,
+            String serviceId,
+            String serviceName,
+            String prefix,
+            @Unsigned long index,
+            String status,
+            String reason,
+            String health,
+            boolean pending,
+            @Unsigned long modifyIndex) {
+        this(node, serviceId, serviceName, prefix, index, status, reason, health, pending, modifyIndex, "", 0, 0);
+    }
 
     /** Returns whether the instance will report again if this key is written or deleted. */
     public boolean follows(String key) {
@@ -39,10 +61,20 @@ public record InstanceReport(
 
     /** Returns this report without the reason and the names of its instance. */
     public InstanceReport redacted() {
-        return new InstanceReport("", "", "", prefix, index, status, "", health, pending, 0);
+        return new InstanceReport(
+                "", "", "", prefix, index, status, "", health, pending, 0, candidate, rejectedSince, acceptedIndex);
     }
 
     public boolean isRedacted() {
         return serviceId.isEmpty();
+    }
+
+    public boolean canBeCanary() {
+        return !candidate.isEmpty();
+    }
+
+    /** Returns whether this report is about a candidate, and so says nothing about the stored version. */
+    public boolean isOnCandidate() {
+        return !candidate.isEmpty() && !candidate.equals(Candidate.NONE);
     }
 }
