@@ -97,6 +97,7 @@ final class CommandNames {
         {"kv export", "Exports keys as JSON"},
         {"kv get", "Reads or lists keys"},
         {"kv import", "Imports keys from JSON"},
+        {"kv mirror", "Keeps a prefix as files, and reloads a program"},
         {"kv put", "Writes a key"},
         {"kv status", "Shows which instances applied a prefix"},
         {"kv sync", "Makes a prefix match a directory, in one write"},
@@ -173,6 +174,7 @@ final class CommandNames {
     static final Set<String> EXTENSIONS = Set.of(
             "connect explain",
             "connect proxies",
+            "kv mirror",
             "kv status",
             "kv sync",
             "operator feature",

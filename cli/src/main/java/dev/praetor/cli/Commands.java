@@ -67,6 +67,7 @@ import dev.praetor.cli.command.migrate.MigrateCheckCommand;
 import dev.praetor.cli.command.migrate.MigrateCommand;
 import dev.praetor.cli.command.migrate.MigrateResolveCommand;
 import dev.praetor.cli.command.migrate.MigrateStatusCommand;
+import dev.praetor.cli.command.mirror.KvMirrorCommand;
 import dev.praetor.cli.command.operator.AutopilotGetConfigCommand;
 import dev.praetor.cli.command.operator.AutopilotSetConfigCommand;
 import dev.praetor.cli.command.operator.AutopilotStateCommand;
@@ -226,6 +227,7 @@ final class Commands {
             case "kv export" -> new KvExportCommand();
             case "kv get" -> new KvGetCommand();
             case "kv import" -> new KvImportCommand();
+            case "kv mirror" -> new KvMirrorCommand();
             case "kv put" -> new KvPutCommand();
             case "kv sync" -> new KvSyncCommand();
             case "leave" -> new LeaveCommand();

@@ -46,7 +46,7 @@ class CompletionTest {
         assertThat(complete("consul ")).contains("agent", "kv", "watch").doesNotContain("kv get", "-help");
         assertThat(complete("consul k")).containsExactly("keygen", "keyring", "kv");
         assertThat(complete("consul kv "))
-                .containsExactly("delete", "export", "get", "import", "put", "status", "sync");
+                .containsExactly("delete", "export", "get", "import", "mirror", "put", "status", "sync");
         assertThat(complete("/usr/bin/consul  catalog  no")).containsExactly("nodes");
         assertThat(complete("consul bogus k")).containsExactly("keygen", "keyring", "kv");
         assertThat(complete("consul -"))

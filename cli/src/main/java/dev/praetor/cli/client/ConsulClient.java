@@ -8,15 +8,18 @@ import dev.praetor.base.http.WebConnection;
 import dev.praetor.base.http.WebRequest;
 import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.socket.Deadline;
+import dev.praetor.base.time.Timers;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP client for the agent's API. Opens one connection per request. */
@@ -33,14 +36,18 @@ public final class ConsulClient {
     /** The token and the Basic credentials, if any. */
     private final Map<String, List<String>> headers;
 
+    private final Supplier<Deadline> deadlines;
+
     ConsulClient(Address address, ClientTls tls, ProxySettings proxies, Map<String, List<String>> headers) {
-        this(address, new Connector(proxies, tls), headers);
+        this(address, new Connector(proxies, tls), headers, Deadline::none);
     }
 
-    private ConsulClient(Address address, Connector connector, Map<String, List<String>> headers) {
+    private ConsulClient(
+            Address address, Connector connector, Map<String, List<String>> headers, Supplier<Deadline> deadlines) {
         this.address = address;
         this.connector = connector;
         this.headers = headers;
+        this.deadlines = deadlines;
     }
 
     /** Returns the secret of the ACL token that requests carry, or an empty string. */
@@ -52,7 +59,12 @@ public final class ConsulClient {
     ConsulClient withToken(String secret) {
         Map<String, List<String>> changed = new TreeMap<>(headers);
         changed.put(TOKEN_HEADER, List.of(secret));
-        return new ConsulClient(address, connector, changed);
+        return new ConsulClient(address, connector, changed, deadlines);
+    }
+
+    /** Returns a client whose requests fail unless the whole response arrives in time. */
+    public ConsulClient withTimeout(Timers timers, Duration timeout) {
+        return new ConsulClient(address, connector, headers, () -> new Deadline(timers, timeout));
     }
 
     public AgentResponse get(Target target) throws ClientException {
@@ -75,7 +87,7 @@ public final class ConsulClient {
     /** Streams the request body without buffering all of it. */
     public AgentResponse put(Target target, InputStream body) throws ClientException {
         WebRequest request = request("PUT", target, new byte[0]);
-        try (Deadline deadline = Deadline.none()) {
+        try (Deadline deadline = deadlines.get()) {
             // Wait for a slow source, and report an unreadable one, before the agent starts to wait.
             InputStream source = new BufferedInputStream(body);
             source.mark(1);
@@ -160,8 +172,11 @@ public final class ConsulClient {
         if (!request.method().equals("GET")) {
             all.put("Content-Type", List.of("application/json"));
         }
-        try (Deadline deadline = Deadline.none()) {
+        Deadline deadline = deadlines.get();
+        try (deadline) {
             return AgentResponse.read(open(request.url(), deadline).send(request.withHeaders(all), LIMITS), sink);
+        } catch (IOException e) {
+            throw deadline.isExpired() ? new IOException("the agent did not respond in time") : e;
         }
     }
 

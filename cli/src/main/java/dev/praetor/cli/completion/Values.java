@@ -100,6 +100,12 @@ public final class Values {
         return switch (command) {
             case "kv get", "kv put", "kv delete", "kv export", "kv status", "lock" ->
                 position == 0 ? names.keys(prefix) : List.of();
+            case "kv mirror" -> {
+                if (position == 0) {
+                    yield names.keys(prefix);
+                }
+                yield position == 1 ? names.files(prefix) : List.of();
+            }
             case "kv sync" -> {
                 if (position == 0) {
                     yield names.files(prefix);

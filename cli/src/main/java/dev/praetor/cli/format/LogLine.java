@@ -19,8 +19,13 @@ public final class LogLine {
      * @param level {@code WARN} or {@code ERROR}
      */
     public static String now(String level, String message, String error) {
+        return now(level, message + ": error=\"" + error.replace("\"", "\\\"") + "\"");
+    }
+
+    /** Like {@link #now(String, String, String)}, without an error. */
+    public static String now(String level, String message) {
         return TIME.format(ZonedDateTime.now(ZoneId.systemDefault()))
                 + " [" + level + "]" + (level.length() < 5 ? "  " : " ")
-                + message + ": error=\"" + error.replace("\"", "\\\"") + "\"";
+                + message;
     }
 }

@@ -9,9 +9,10 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** A child process that writes to the command's output streams. One thread waits for it; any thread may signal it. */
-public final class CommandProcess {
+public final class CommandProcess implements AutoCloseable {
 
     private final ChildProcess process;
 
@@ -76,6 +77,11 @@ public final class CommandProcess {
         return process.await();
     }
 
+    /** Like {@link #await}, but returns nothing if the process is still running after the timeout. */
+    public OptionalInt await(Duration timeout) throws InterruptedException {
+        return process.awaitExit(timeout) ? OptionalInt.of(process.await()) : OptionalInt.empty();
+    }
+
     /**
      * Sends a signal to the process and its descendants.
      *
@@ -93,5 +99,11 @@ public final class CommandProcess {
     /** Kills the process and its descendants. */
     public void kill() {
         process.kill();
+    }
+
+    /** See {@link ChildProcess#close}. */
+    @Override
+    public void close() {
+        process.close();
     }
 }

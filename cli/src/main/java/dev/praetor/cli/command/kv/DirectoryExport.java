@@ -21,22 +21,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes keys as files for {@code kv export -dir}. It cannot leave the directory: that may contain only names that start
- * with a dot, no such name is written, and so no path passes through a link or {@code ..}.
+ * Writes keys as files for {@code kv export -dir} and {@code kv mirror}. It cannot leave the directory: that may
+ * contain only names that start with a dot, no such name is written, and so no path passes through a link or
+ * {@code ..}.
  */
-final class DirectoryExport {
+public final class DirectoryExport {
 
     /**
+     * The outcome of an export.
+     *
      * @param exported the number of keys that became a file or directory
      * @param skipped a message for each other key
      */
-    record Result(int exported, List<String> skipped) {}
+    public record Result(int exported, List<String> skipped) {}
 
     private static final String SAME_NAME = "this file system does not distinguish its name from another key's";
 
     private DirectoryExport() {}
 
-    static Result write(StoredKeys stored, String directory) throws ClientException {
+    public static Result write(StoredKeys stored, String directory) throws ClientException {
         Path root = prepare(directory);
         NavigableSet<String> names = new TreeSet<>();
         stored.entries().keySet().stream()

@@ -7,10 +7,11 @@ import dev.praetor.model.kv.SyncRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How {@code kv sync} and {@code kv export -dir} map keys to files. A key's <em>name</em> is the part after the prefix,
- * and is also the file's path in the directory. A name that ends with a slash is a folder, as the web UI creates them.
+ * How {@code kv sync}, {@code kv mirror} and {@code kv export -dir} map keys to files. A key's <em>name</em> is the part
+ * after the prefix, and is also the file's path in the directory. A name that ends with a slash is a folder,
+ * as the web UI creates them.
  */
-final class KeyFiles {
+public final class KeyFiles {
 
     /** The limit of common file systems. */
     private static final int MAX_FILE_NAME_BYTES = 255;
@@ -24,7 +25,7 @@ final class KeyFiles {
     private KeyFiles() {}
 
     /** Returns a prefix argument without a leading slash, and with a trailing one unless it is the root. */
-    static String prefix(String argument) throws ClientException {
+    public static String prefix(String argument) throws ClientException {
         String relative = argument.startsWith("/") ? argument.substring(1) : argument;
         String prefix = SyncRequest.directory(Bytes.of(relative)).utf8();
         String path = "/" + prefix;
@@ -36,7 +37,7 @@ final class KeyFiles {
         return prefix;
     }
 
-    static boolean isFolder(String name) {
+    public static boolean isFolder(String name) {
         return name.isEmpty() || name.endsWith("/");
     }
 
@@ -70,14 +71,14 @@ final class KeyFiles {
     }
 
     /** Quotes a name if it has characters that could hide text or imitate another line of a log. */
-    static String show(String name) {
+    public static String show(String name) {
         return name.codePoints().allMatch(GoQuote::isPrintable) && name.equals(name.strip()) && !name.startsWith("\"")
                 ? name
                 : GoQuote.quote(name);
     }
 
     /** Returns a number with its noun, such as {@code 1 change} or {@code 2 changes}. */
-    static String count(int number, String noun) {
+    public static String count(int number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

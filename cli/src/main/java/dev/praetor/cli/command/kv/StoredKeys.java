@@ -21,7 +21,7 @@ import java.util.function.Function;
  *
  * @param entries by {@linkplain KeyFiles name}, in the order of the keys
  */
-record StoredKeys(
+public record StoredKeys(
         String prefix,
         Map<String, DirEntry> entries,
         @Unsigned long index,
@@ -29,7 +29,13 @@ record StoredKeys(
 
     /** @param target returns the request for a key */
     static StoredKeys read(ConsulClient client, String prefix, Function<String, Target> target) throws ClientException {
-        AgentResponse response = client.get(target.apply(prefix).with("recurse", ""));
+        return of(client.get(target.apply(prefix).with("recurse", "")), client, prefix, target);
+    }
+
+    /** Like {@link #read}, for a caller that has sent the request. */
+    public static StoredKeys of(
+            AgentResponse response, ConsulClient client, String prefix, Function<String, Target> target)
+            throws ClientException {
         @Unsigned long index = indexOf(response);
         Map<String, DirEntry> entries = new LinkedHashMap<>();
         if (response.status() != 404) {
@@ -60,12 +66,12 @@ record StoredKeys(
         }
     }
 
-    static Bytes valueOf(DirEntry entry) {
+    public static Bytes valueOf(DirEntry entry) {
         return Objects.requireNonNullElse(entry.value(), Bytes.EMPTY);
     }
 
     /** Whether ACLs are known to hide keys. */
-    boolean isIncomplete() {
+    public boolean isIncomplete() {
         return filtering == AclFiltering.CERTAIN || filtering == AclFiltering.LIKELY;
     }
 }

@@ -1,0 +1,48 @@
+package dev.praetor.cli.command.mirror;
+
+import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.go.GoExec;
+import dev.praetor.cli.process.CommandProcess;
+import dev.praetor.cli.terminal.Terminal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The command of {@code -check} or {@code -reload}. Its output goes only to the mirror's own streams.
+ *
+ * @param script empty if the flag was not given
+ */
+record Hook(String flag, String script, Duration timeout, Terminal terminal) {
+
+    boolean isSet() {
+        return !script.isBlank();
+    }
+
+    /** Runs the command, if there is one. A timeout or an interrupt kills it with its descendants. */
+    void run(Map<String, String> environment) throws RejectedException, InterruptedException {
+        if (!isSet()) {
+            return;
+        }
+        // SHELL is ignored, because systemd sets it to a service account's shell, which is usually nologin.
+        List<String> command = GoExec.shell(Map.of(), script);
+        try (CommandProcess process =
+                CommandProcess.start(terminal, command, false, environment, new CommandProcess.Input.None())) {
+            int code =
+                    process.await(timeout).orElseThrow(() -> failure("timed out after " + GoDuration.format(timeout)));
+            if (code != 0) {
+                throw failure("failed with exit code " + code);
+            }
+        } catch (IOException e) {
+            throw failure("could not start: " + e.getMessage());
+        }
+    }
+
+    /** Names only the program, because its arguments and variables may include a password. */
+    private RejectedException failure(String problem) {
+        String program = script.strip().split("\\s", 2)[0];
+        return new RejectedException(
+                flag + (program.matches("[\\w./-]{1,200}") ? " (" + program + ") " : " ") + problem);
+    }
+}

@@ -1,0 +1,159 @@
+package dev.praetor.cli.command.mirror;
+
+import dev.praetor.base.go.GoDuration;
+import dev.praetor.base.time.Backoff;
+import dev.praetor.base.time.QueryPacing;
+import dev.praetor.cli.client.AclFiltering;
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.cli.command.mirror.MirrorClient.Read;
+import dev.praetor.cli.command.mirror.MirrorClient.Revision;
+import dev.praetor.model.candidate.Candidate;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the keys, installs them and reports. Each response repeats the report and any step that has failed, so a retry
+ * needs no timer, only a shorter wait in the next query. Used by one thread at a time.
+ */
+final class Mirror {
+
+    /** The wait of a query after a failed step. The maximum is also the usual wait. */
+    private static final Backoff WAIT = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(1));
+
+    private static final Backoff RECONNECT = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
+
+    /** Longer than the servers block a canary's query, because slow commands may have used up the allowed silence. */
+    private static final Duration MIN_CANARY_TIMEOUT = Duration.ofSeconds(5);
+
+    private final MirrorClient client;
+    private final Installer installer;
+    private final MirrorLog log;
+    private final QueryPacing pacing = new QueryPacing(RECONNECT);
+
+    private @Nullable Revision liveCandidate;
+    private boolean justRestored;
+    private long respondedNanos;
+    private long failedRounds;
+    private String readError = "";
+    private String reportError = "";
+    private boolean warnedOfFiltering;
+
+    Mirror(MirrorClient client, Installer installer, MirrorLog log) {
+        this.client = client;
+        this.installer = installer;
+        this.log = log;
+    }
+
+    /** Installs the stored version, and returns whether its files are in place. */
+    boolean once() throws InterruptedException {
+        restore("the mirror restarted");
+        try {
+            return apply(client.readStored()).isInPlace();
+        } catch (ClientException e) {
+            logReadError(e);
+            return false;
+        }
+    }
+
+    /** Follows the keys until the thread is interrupted. */
+    void follow() throws InterruptedException {
+        restore("the mirror restarted");
+        while (true) {
+            try {
+                Thread.sleep(poll());
+            } catch (ClientException e) {
+                logReadError(e);
+                Thread.sleep(afterFailedRead());
+            }
+        }
+    }
+
+    /** Returns to the good version. A canary also rejects its candidate, because its health no longer tests that. */
+    void restore(String reason) throws InterruptedException {
+        installer.restore();
+        justRestored = true;
+        if (liveCandidate != null) {
+            report(liveCandidate, reason);
+            liveCandidate = null;
+        }
+        installer.deleteOldVersions();
+    }
+
+    /** Handles one response, and returns the delay before the next query. */
+    private Duration poll() throws ClientException, InterruptedException {
+        Duration wait = failedRounds == 0 ? WAIT.max() : WAIT.exact(failedRounds);
+        Duration timeout = liveCandidate == null
+                ? wait.plus(MirrorClient.READ_TIMEOUT)
+                : Duration.ofNanos(Math.max(silenceLeftNanos(), MIN_CANARY_TIMEOUT.toNanos()));
+        long started = System.nanoTime();
+        Read read = client.await(pacing.index(), wait, timeout);
+        respondedNanos = System.nanoTime();
+        if (!readError.isEmpty()) {
+            log.info("The keys can be read again");
+            readError = "";
+        }
+        if (justRestored && !read.revision().candidate().isEmpty()) {
+            // This provides a version to return to, and its report ends a candidate whose trial was interrupted.
+            apply(client.readStored());
+            pacing.reset();
+            return Duration.ZERO;
+        }
+        apply(read);
+        return pacing.responded(read.revision().index(), Duration.ofNanos(respondedNanos - started), Duration.ZERO);
+    }
+
+    private Installer.Result apply(Read read) throws InterruptedException {
+        if (read.keys().filtering() == AclFiltering.POSSIBLE && !warnedOfFiltering) {
+            warnedOfFiltering = AclFiltering.POSSIBLE.report(AclFiltering.Listing.KEYS, log.terminal());
+        }
+        Revision revision = read.revision();
+        Installer.Result result = installer.offer(read.keys(), revision.candidate());
+        liveCandidate = result.isInPlace() && !revision.candidate().isEmpty() ? revision : null;
+        justRestored = false;
+        report(revision, result.reason());
+        installer.deleteOldVersions();
+        failedRounds = result.isFinal() && !installer.needsRestore() && reportError.isEmpty() ? 0 : failedRounds + 1;
+        return result;
+    }
+
+    /** Returns the delay before the next query. */
+    private Duration afterFailedRead() throws InterruptedException {
+        if ((liveCandidate != null && silenceLeftNanos() == 0) || installer.needsRestore()) {
+            restore("the mirror could not read the keys for " + GoDuration.format(Candidate.MAX_SILENCE));
+        }
+        Duration delay = pacing.failed(ThreadLocalRandom.current());
+        return liveCandidate == null ? delay : Duration.ofNanos(Math.min(delay.toNanos(), silenceLeftNanos()));
+    }
+
+    private long silenceLeftNanos() {
+        return Math.max(0, Candidate.MAX_SILENCE.toNanos() - (System.nanoTime() - respondedNanos));
+    }
+
+    private void report(Revision revision, String rejection) throws InterruptedException {
+        try {
+            client.report(revision, rejection);
+            reportError = "";
+        } catch (ClientException e) {
+            String cause = e.status() == 404
+                    ? "the instance is not registered yet, or the agent does not support config reports"
+                    : e.getMessage();
+            reportError = logIfNew("Cannot report for " + client.subject().serviceId() + ": " + cause, reportError);
+        }
+    }
+
+    private void logReadError(ClientException e) throws InterruptedException {
+        readError = logIfNew("Cannot read the keys: " + e.getMessage(), readError);
+    }
+
+    private String logIfNew(String error, String previous) throws InterruptedException {
+        // An interrupt closes the socket, which is no error.
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        if (!error.equals(previous)) {
+            log.error(error);
+        }
+        return error;
+    }
+}
