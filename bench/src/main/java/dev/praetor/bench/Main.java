@@ -18,6 +18,7 @@ import dev.praetor.bench.scenario.HeartbeatFleet;
 import dev.praetor.bench.scenario.LargeService;
 import dev.praetor.bench.scenario.Load;
 import dev.praetor.bench.scenario.MigrationPause;
+import dev.praetor.bench.scenario.MirrorDelay;
 import dev.praetor.bench.scenario.Production;
 import dev.praetor.bench.scenario.Scenario;
 import dev.praetor.bench.scenario.Scenarios;
@@ -175,6 +176,9 @@ public final class Main {
             }
             if (options.isSelected(DirectorySync.NAME)) {
                 table.add(executable.name(), DirectorySync.measure(executable.location()));
+            }
+            if (options.isSelected(MirrorDelay.NAME)) {
+                table.add(executable.name(), MirrorDelay.measure(executable.location()));
             }
             if (options.isSelected(Agentless.NAME)) {
                 Agentless agentless =

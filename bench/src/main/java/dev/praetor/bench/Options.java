@@ -4,6 +4,7 @@ import dev.praetor.bench.scenario.Churn;
 import dev.praetor.bench.scenario.DirectorySync;
 import dev.praetor.bench.scenario.EtcdWrites;
 import dev.praetor.bench.scenario.HeartbeatFleet;
+import dev.praetor.bench.scenario.MirrorDelay;
 import dev.praetor.bench.scenario.Production;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -115,6 +116,7 @@ record Options(
             Churn.NAME,
             HeartbeatFleet.NAME,
             DirectorySync.NAME,
+            MirrorDelay.NAME,
             "gossip-600",
             "gossip-2000",
             "mesh-3000",
