@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -71,6 +73,9 @@ final class ConfigRefresher implements SmartLifecycle {
 
     @GuardedBy("this")
     private boolean started;
+
+    @GuardedBy("this")
+    private boolean retrying;
 
     private volatile boolean running;
     private volatile String problem = "";
@@ -202,11 +207,11 @@ final class ConfigRefresher implements SmartLifecycle {
     private boolean decide(Map<Import, SortedMap<String, String>> changed) {
         List<ImportedProperties> imports = new ArrayList<>();
         AppliedChange result;
+        LayoutDeletion deletion = new LayoutDeletion(accepted.values(), changed);
+        if (follows && mustWait(deletion)) {
+            return false;
+        }
         try {
-            LayoutDeletion deletion = new LayoutDeletion(accepted.values(), changed);
-            if (follows && deletion.isIncomplete(client.keys())) {
-                return false;
-            }
             deletion.requireKeys();
             changed.forEach(
                     (location, keys) -> imports.add(ImportedProperties.of(location, keys, context.getEnvironment())));
@@ -221,6 +226,36 @@ final class ConfigRefresher implements SmartLifecycle {
         }
         accept(imports, result);
         return true;
+    }
+
+    /** A failed read says nothing about the change. No watch may fire again, so a timer repeats it. */
+    @GuardedBy("this")
+    private boolean mustWait(LayoutDeletion deletion) {
+        try {
+            return deletion.isIncomplete(client.keys());
+        } catch (PraetorException unavailable) {
+            if (!retrying) {
+                retrying = true;
+                LOG.warn("Cannot check a deletion of keys, retrying: " + unavailable.getMessage());
+                CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, this::startThread).execute(this::retry);
+            }
+            return true;
+        }
+    }
+
+    /** A refresh runs application code, which needs the application's class loader. */
+    private void startThread(Runnable task) {
+        Thread thread = new Thread(task, "praetor-config-retry");
+        thread.setContextClassLoader(context.getClassLoader());
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private synchronized void retry() {
+        retrying = false;
+        if (running) {
+            update();
+        }
     }
 
     @GuardedBy("this")

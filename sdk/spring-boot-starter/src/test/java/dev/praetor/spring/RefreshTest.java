@@ -7,14 +7,21 @@ import static dev.praetor.spring.TestApplication.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.praetor.client.ConfigReport;
 import dev.praetor.client.Keys;
+import dev.praetor.client.RawResponse;
 import dev.praetor.testing.PraetorServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -159,6 +166,46 @@ final class RefreshTest {
             assertThat(context.getEnvironment().getProperty("retries")).isEqualTo("3");
             assertThat(change("retries", "3").status()).isEqualTo(APPLIED);
             assertThat(log).doesNotContain("hunter2");
+        }
+    }
+
+    @Test
+    void aFailedReadDelaysADeletionInsteadOfRejectingIt(CapturedOutput log) throws IOException {
+        keys.putAll(Map.of("config/shop/a", "1", "config/application/b", "2"));
+        AtomicBoolean failing = new AtomicBoolean();
+        HttpServer proxy = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        ExecutorService threads = Executors.newCachedThreadPool();
+        proxy.setExecutor(threads);
+        proxy.createContext("/", exchange -> {
+            String target = exchange.getRequestURI().toString();
+            RawResponse response = failing.get() && target.contains("/config/shop/")
+                    ? new RawResponse(400, Map.of(), new byte[0])
+                    : SERVER.client().request("GET", target);
+            response.headers().forEach((name, value) -> {
+                if (name.regionMatches(true, 0, "x-", 0, 2)) {
+                    exchange.getResponseHeaders().add(name, value);
+                }
+            });
+            exchange.sendResponseHeaders(response.status(), 0);
+            exchange.getResponseBody().write(response.body());
+            exchange.close();
+        });
+        proxy.start();
+        try (ConfigurableApplicationContext context = TestApplication.run(
+                "spring.config.import=praetor-consul:",
+                "spring.application.name=shop",
+                "praetor.addresses=127.0.0.1:" + proxy.getAddress().getPort())) {
+            failing.set(true);
+            keys.deleteAll("config/application/");
+            await().untilAsserted(() -> assertThat(log).contains("Cannot check a deletion"));
+            assertThat(context.getEnvironment().getProperty("b")).isEqualTo("2");
+
+            failing.set(false);
+            await().until(() -> context.getEnvironment().getProperty("b") == null);
+            assertThat(context.getBean(ConfigRefresher.class).rejected()).isZero();
+        } finally {
+            proxy.stop(0);
+            threads.shutdownNow();
         }
     }
 
