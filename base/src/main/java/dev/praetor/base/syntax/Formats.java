@@ -45,11 +45,12 @@ public final class Formats {
             throw new IllegalArgumentException(GoQuote.quote(text) + " is not PATTERN=FORMAT, such as \"data=yaml\"");
         }
         String pattern = text.substring(0, equals);
-        if (pattern.chars().anyMatch(character -> "[{\\".indexOf(character) >= 0)) {
-            throw new IllegalArgumentException(
-                    "the pattern " + GoQuote.quote(pattern) + " is not supported; the wildcards are *, ** and ?");
+        Syntax syntax = Syntax.named(text.substring(equals + 1));
+        try {
+            return new Choice(prefix, NamePattern.of(pattern), syntax);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the pattern " + GoQuote.quote(pattern) + " is malformed: " + e.getMessage(), e);
         }
-        return new Choice(prefix, NamePattern.of(pattern), Syntax.named(text.substring(equals + 1)));
     }
 
     /** Returns {@code null} if the format is unknown, and {@link Syntax#NONE} if a pattern turns the check off. */

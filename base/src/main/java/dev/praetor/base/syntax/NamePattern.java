@@ -1,59 +1,153 @@
 package dev.praetor.base.syntax;
 
-/**
- * A pattern for file and key names, as in {@code .gitignore}. The JDK's globs are not used, because they backtrack and
- * reject some keys as paths. Matching takes at most the pattern's length times the name's. Pure.
- *
- * @param glob anchored at the start of a name
- */
-record NamePattern(String glob) {
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntPredicate;
 
-    static NamePattern of(String pattern) {
+/**
+ * A pattern for file and key names, as in {@code .gitignore}, plus alternatives such as <code>{a,b}</code>. The JDK's
+ * globs are not used, because they backtrack and reject some keys as paths. Matching takes at most the pattern's length
+ * times the name's. Immutable.
+ */
+public final class NamePattern {
+
+    /** A part of a pattern. It maps the offsets in a name at which it may start to those at which it can end. */
+    private interface Element {
+        BitSet ends(BitSet starts, int[] name);
+    }
+
+    private final Element whole;
+
+    private NamePattern(Element whole) {
+        this.whole = whole;
+    }
+
+    /** @throws IllegalArgumentException if the pattern is malformed */
+    public static NamePattern of(String pattern) {
         String glob = pattern.endsWith("/") ? pattern.substring(0, pattern.length() - 1) : pattern;
         String anchored = glob.contains("/") ? glob.replaceFirst("^\\.?/", "") : "**/" + glob;
-        return new NamePattern(pattern.endsWith("/") ? anchored + "/**" : anchored);
+        return new NamePattern(new Parser(pattern.endsWith("/") ? anchored + "/**" : anchored).sequence(false));
     }
 
     /** Returns whether the pattern matches a name or one of its directories. */
-    boolean matches(String name) {
-        // The offsets in the name at which the pattern so far can end.
-        boolean[] ends = new boolean[name.length() + 1];
-        ends[0] = true;
-        int at = 0;
-        while (at < glob.length()) {
-            at += advance(at, name, ends);
-        }
-        for (int end = 0; end < name.length(); end++) {
-            if (ends[end] && name.charAt(end) == '/') {
-                return true;
-            }
-        }
-        return ends[name.length()];
+    public boolean matches(String name) {
+        int[] characters = name.codePoints().toArray();
+        BitSet start = new BitSet();
+        start.set(0);
+        return whole.ends(start, characters).stream().anyMatch(end -> end == characters.length || characters[end] == '/');
     }
 
-    /** Applies the pattern's element at an offset, and returns its length. */
-    private int advance(int at, String name, boolean[] ends) {
-        if (glob.startsWith("**/", at)) {
-            boolean started = false;
-            for (int end = 1; end < ends.length; end++) {
-                started |= ends[end - 1];
-                ends[end] |= started && name.charAt(end - 1) == '/';
+    private static Element one(IntPredicate wanted) {
+        return (starts, name) -> {
+            BitSet ends = new BitSet();
+            starts.stream().filter(at -> at < name.length && wanted.test(name[at])).forEach(at -> ends.set(at + 1));
+            return ends;
+        };
+    }
+
+    private static Element many(IntPredicate wanted) {
+        return (starts, name) -> {
+            BitSet ends = (BitSet) starts.clone();
+            for (int at = 0; at < name.length; at++) {
+                if (ends.get(at) && wanted.test(name[at])) {
+                    ends.set(at + 1);
+                }
             }
-            return 3;
-        }
-        char wanted = glob.charAt(at);
-        if (wanted == '*') {
-            boolean crossesSlashes = glob.startsWith("**", at);
-            for (int end = 1; end < ends.length; end++) {
-                ends[end] |= ends[end - 1] && (crossesSlashes || name.charAt(end - 1) != '/');
+            return ends;
+        };
+    }
+
+    private static Element all(List<Element> sequence) {
+        return (starts, name) -> {
+            BitSet ends = starts;
+            for (Element element : sequence) {
+                ends = element.ends(ends, name);
             }
-            return crossesSlashes ? 2 : 1;
+            return ends;
+        };
+    }
+
+    private static Element any(List<Element> alternatives) {
+        return (starts, name) -> {
+            BitSet ends = new BitSet();
+            alternatives.forEach(element -> ends.or(element.ends(starts, name)));
+            return ends;
+        };
+    }
+
+    private static final class Parser {
+        private final String glob;
+        private int at;
+
+        Parser(String glob) {
+            this.glob = glob;
         }
-        for (int end = name.length(); end > 0; end--) {
-            char found = name.charAt(end - 1);
-            ends[end] = ends[end - 1] && (wanted == '?' ? found != '/' : found == wanted);
+
+        Element sequence(boolean inGroup) {
+            List<Element> elements = new ArrayList<>();
+            while (at < glob.length() && !(inGroup && ",}".indexOf(glob.charAt(at)) >= 0)) {
+                elements.add(skip("{") ? group(inGroup) : element());
+            }
+            return all(elements);
         }
-        ends[0] = false;
-        return 1;
+
+        private Element element() {
+            if (skip("**/")) {
+                return any(List.of(all(List.of()), all(List.of(many(found -> true), one(found -> found == '/')))));
+            }
+            if (skip("*")) {
+                return skip("*") ? many(found -> true) : many(found -> found != '/');
+            }
+            if (skip("?")) {
+                return one(found -> found != '/');
+            }
+            if (skip("[")) {
+                return characterClass();
+            }
+            skip("\\");
+            int wanted = next("a character after \\");
+            return one(found -> found == wanted);
+        }
+
+        private Element group(boolean nested) {
+            if (nested) {
+                throw new IllegalArgumentException("braces cannot be nested");
+            }
+            List<Element> alternatives = new ArrayList<>();
+            do {
+                alternatives.add(sequence(true));
+            } while (next("}") == ',');
+            return any(alternatives);
+        }
+
+        private Element characterClass() {
+            boolean negated = skip("!");
+            BitSet members = new BitSet();
+            do {
+                int first = next("]");
+                int last = !glob.startsWith("-]", at) && skip("-") ? next("]") : first;
+                if (last < first) {
+                    throw new IllegalArgumentException("a range must be in ascending order");
+                }
+                members.set(first, last + 1);
+            } while (!skip("]"));
+            return one(found -> found != '/' && members.get(found) != negated);
+        }
+
+        private boolean skip(String text) {
+            boolean found = glob.startsWith(text, at);
+            at += found ? text.length() : 0;
+            return found;
+        }
+
+        private int next(String expected) {
+            if (at == glob.length()) {
+                throw new IllegalArgumentException("missing " + expected);
+            }
+            int character = glob.codePointAt(at);
+            at += Character.charCount(character);
+            return character;
+        }
     }
 }

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,9 +64,27 @@ final class FormatsTest {
         data         | "data" is not PATTERN=FORMAT
         =yaml        | "=yaml" is not PATTERN=FORMAT
         data=ini     | unknown format "ini"; use one of json, jsonc,
-        *.{a,b}=yaml | the wildcards are *, ** and ?
+        *.{a,b=yaml  | the pattern "*.{a,b" is malformed: missing }
+        [z-a]=yaml   | ascending order
         """)
     void namesAnInvalidChoice(String choice, String error) {
         assertThatThrownBy(() -> Formats.parse(List.of(choice))).hasMessageContaining(error);
+    }
+
+    /** {@code kv sync -exclude} was released with the JDK's globs. */
+    @Test
+    void agreesWithTheGlobsOfTheJdk() {
+        List<String> parts = List.of("a", "*", "?", "[a-c]", "[!a]", "[b-]", "{a,b*,}", "\\[", ",", "}");
+        List<String> letters = List.of("", "a", "b", "d", "-", "[", ",", "}");
+        for (String glob : pairs(parts)) {
+            PathMatcher oracle = FileSystems.getDefault().getPathMatcher("glob:" + glob);
+            for (String name : pairs(letters)) {
+                assertThat(NamePattern.of(glob).matches(name)).as("%s on %s", glob, name).isEqualTo(oracle.matches(Path.of(name)));
+            }
+        }
+    }
+
+    private static List<String> pairs(List<String> parts) {
+        return parts.stream().flatMap(first -> parts.stream().map(first::concat)).toList();
     }
 }

@@ -93,7 +93,7 @@ public final class KvSyncCommand implements Command {
     private int sync(ConsulClient client, String directory, String prefix, SyncOutput output, Terminal terminal)
             throws ClientException {
         checkFlags(prefix);
-        SourceDirectory source = SourceDirectory.scan(directory, ExcludedNames.of(exclude.get()));
+        SourceDirectory source = SourceDirectory.scan(directory, exclude.get());
         StoredKeys stored = read(client, prefix, terminal);
         SyncPlanner.Plan plan = new SyncPlanner(
                         source, stored, new SyncPlanner.Options(prune.get(), trim.get(), validate.get(), formats()))

@@ -1,6 +1,8 @@
 package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.go.FileErrors;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.syntax.NamePattern;
 import dev.praetor.cli.client.ClientException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -10,8 +12,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -37,18 +41,19 @@ final class SourceDirectory {
 
     private final Path given;
     private final Path root;
-    private final ExcludedNames excluded;
+    private final List<NamePattern> excluded;
     private final NavigableMap<String, File> files = new TreeMap<>();
     private final Set<String> folders = new HashSet<>();
     private final Set<Path> ancestors = new HashSet<>();
 
-    private SourceDirectory(Path given, Path root, ExcludedNames excluded) {
+    private SourceDirectory(Path given, Path root, List<NamePattern> excluded) {
         this.given = given;
         this.root = root;
         this.excluded = excluded;
     }
 
-    static SourceDirectory scan(String directory, ExcludedNames excluded) throws ClientException {
+    static SourceDirectory scan(String directory, List<String> exclude) throws ClientException {
+List<NamePattern> excluded = patterns(exclude);
         if (directory.isEmpty()) {
             throw new ClientException("the directory argument is empty. Use . for the current directory");
         }
@@ -73,7 +78,7 @@ final class SourceDirectory {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
             for (Path entry : entries) {
                 String fileName = entry.getFileName().toString();
-                if (!fileName.startsWith(".") && !excluded.contains(folder + fileName)) {
+                if (!fileName.startsWith(".") && !isExcluded(folder + fileName)) {
                     add(folder + fileName, entry);
                 }
             }
@@ -167,7 +172,7 @@ final class SourceDirectory {
         return !files.containsKey(name)
                 && !folders.contains(name)
                 && KeyFiles.whyNoFile(name) == null
-                && !excluded.contains(name);
+                && !isExcluded(name);
     }
 
     /** Returns a file's path for messages, starting with the directory as the user wrote it. */
@@ -178,5 +183,22 @@ final class SourceDirectory {
 
     ClientException error(String name, String problem) {
         return new ClientException(show(name) + ": " + problem);
+    }
+
+    private boolean isExcluded(String name) {
+        return excluded.stream().anyMatch(pattern -> pattern.matches(name));
+    }
+
+    private static List<NamePattern> patterns(List<String> exclude) throws ClientException {
+        List<NamePattern> patterns = new ArrayList<>();
+        for (String pattern : exclude) {
+            try {
+                // "drafts/" excludes the name itself too, so that a link or an unreadable directory is never opened.
+                patterns.add(NamePattern.of(pattern.replaceFirst("/$", "")));
+            } catch (IllegalArgumentException e) {
+                throw new ClientException("invalid -exclude " + GoQuote.quote(pattern) + ": " + e.getMessage());
+            }
+        }
+        return patterns;
     }
 }
