@@ -18,6 +18,8 @@ final class ValueMask {
 
     static final String MASK = "***";
 
+    private static final Pattern ANY_WORD = Pattern.compile("[^\\s\"'`]++");
+
     /** Shorter words occur in almost any file. */
     private static final Pattern WORD = Pattern.compile("[^\\s\"'`]{4,}+");
 
@@ -27,6 +29,10 @@ final class ValueMask {
     private static final Pattern SETTING =
             Pattern.compile("(?m)\"([\\w.-]++)\" *+:|^[ \\t-]*+([\\w.-]++) *+(?::(?!\\S)|=[^=\\r\\n])");
 
+    /** A word too short for {@link #WORD}. It counts only as the whole value of a key or setting. */
+    private static final Pattern SHORT = Pattern.compile("(?m)(?:^|[:=>])[ \\t\"']*+([^\\s\"',;<{}]{2,3}+)[ \\t\"']*+(?=$|[,;<}])");
+
+    private final Set<String> shortValues = new HashSet<>();
     private final List<String> values = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
     private final Map<String, Boolean> known = new HashMap<>();
@@ -34,6 +40,7 @@ final class ValueMask {
     void add(String key, Bytes value) {
         String text = value.utf8();
         values.add(text);
+        SHORT.matcher(text).results().forEach(found -> shortValues.add(found.group(1)));
         known.clear();
         addName(key);
         SETTING.matcher(text).results().forEach(name -> addName(name.group(name.start(1) < 0 ? 2 : 1)));
@@ -45,14 +52,14 @@ final class ValueMask {
     }
 
     String apply(String reason) {
-        return WORD.matcher(reason).replaceAll(word -> Matcher.quoteReplacement(maskWord(word.group())));
+        return ANY_WORD.matcher(reason).replaceAll(word -> Matcher.quoteReplacement(maskWord(word.group())));
     }
 
     private String maskWord(String word) {
         // What remains without the punctuation of the sentence, or the name in "name=value".
         String core = word.replaceAll("^[(\\[<]+|[)\\]>.,:;]+$", "");
         for (String candidate : List.of(core, core.substring(core.indexOf('=') + 1))) {
-            if (WORD.matcher(candidate).matches() && isValue(candidate)) {
+            if (WORD.matcher(candidate).matches() ? isValue(candidate) : shortValues.contains(candidate)) {
                 return word.replace(candidate, MASK);
             }
         }

@@ -18,6 +18,9 @@ final class ValueMaskTest {
         <p name="key" value="s3cret"/>  | For input string: 's3cret'        | For input string: '***'
         c2VjcmV0cw==                    | unknown token c2VjcmV0...         | unknown token ***...
         requirepass\thunter2            | bad line 'requirepass\\thunter2'  | bad line '***\\***'
+        x7                              | bad code 'x7'                     | bad code '***'
+        {"pin": 123, "id": "ab"}        | pin=123 is not for ab.            | pin=*** is not for ***.
+        note: to be set                 | has to be set                     | has to be set
         apikey123:x                     | no user apikey123                 | no user ***
         """)
     void masksValuesButNotNames(String value, String reason, String expected) {
