@@ -43,7 +43,7 @@ record ReportWatcher(ConsulClient client, ScopedRequests requests, String prefix
     record Reading(List<InstanceReport> reports, AclFiltering filtering, String unsupported) {}
 
     Reading read() throws ClientException {
-        AgentResponse response = client.get(target().with("consistent", ""));
+        AgentResponse response = client.get(target());
         return switch (response.status()) {
             case 404 -> unsupported("Consul and older Praetor releases lack");
             case 501 -> unsupported("are not available: " + response.text().strip());
@@ -105,7 +105,7 @@ record ReportWatcher(ConsulClient client, ScopedRequests requests, String prefix
     }
 
     private Target target() {
-        return requests.inDatacenter(ConfigReport.PATH).with("prefix", prefix).with("redacted", "");
+        return requests.inDatacenter(ConfigReport.PATH).with("prefix", prefix).with("redacted", "").with("consistent", "");
     }
 
     private static List<InstanceReport> reports(AgentResponse response) throws ClientException {

@@ -6,6 +6,7 @@ import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Problem.</b> An instance can accept a wrong database address and fail its next health check, so the last report
  * proves too little. Meanwhile instances come and go, and some fail for reasons that undoing the change would not cure.
  *
- * <p><b>Phases.</b> A rollout <em>waits</em> until every healthy follower has reported, and then <em>observes</em> them
- * for a fixed time. It judges the current followers, so an instance may leave or join in either phase. A service that
- * has lost all its healthy followers returns it to waiting, so that their replacements are observed too.
+ * <p><b>Phases.</b> See {@link Phase}. A rollout judges the current followers, so an instance may leave or join in any
+ * phase. A service that has lost all its healthy followers returns it to waiting, so that their replacements are
+ * observed too. An outage restarts the observation, because the servers have old health until the agents sync again.
  *
- * <p><b>Invariant.</b> Success needs a reading from the end of the observation in which no follower rejects, is silent
+ * <p><b>Invariant.</b> Success needs a reading, requested after the observation, in which no follower rejects, is silent
  * or has turned critical. Only a failure that began with the write, as {@link Blame} decides, is a reason to undo it.
  *
  * <p>An instance that is being replaced often turns critical before it deregisters. One critical instance beside healthy
@@ -47,6 +48,19 @@ final class Rollout implements Judgment {
     /** @param isNew whether it began with the write */
     record Failure(String message, boolean isNew) {}
 
+    enum Phase {
+        /** Lasts until every healthy follower has reported. */
+        WAITING,
+        /** Lasts for a fixed time. */
+        OBSERVING,
+        /**
+         * Needs one more reading, because the one that ended the observation may have been held in a frozen agent or
+         * server. The later that one was, the longer the checks get to catch up.
+         */
+        CONFIRMING,
+        DECIDED
+    }
+
     /** If the last reading of an observation is later than this, the servers were frozen or had no leader. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(2);
 
@@ -58,11 +72,12 @@ final class Rollout implements Judgment {
     private final Set<Follower.Id> seenHealthy = new HashSet<>();
     private final Set<Follower.Id> turnedCritical = new HashSet<>();
     private final Map<Follower.Id, Verdict> verdicts = new LinkedHashMap<>();
-    private @Nullable Duration observedUntil;
+    private Phase phase = Phase.WAITING;
+    private Duration phaseEnd;
     private Duration now = Duration.ZERO;
     private @Nullable Failure failure;
-    private boolean decided;
     private boolean unreadable;
+    private boolean awaitsNewcomer;
 
     /**
      * @param before the reports from before the write
@@ -77,6 +92,7 @@ final class Rollout implements Judgment {
         this.selected = selected;
         this.hasSeen = hasSeen;
         this.limits = limits;
+ phaseEnd = limits.reports();
         Map<Follower.Id, Follower> followers = Follower.group(before, selected);
         blame = new Blame(followers);
         healthyBefore = healthy(followers.values());
@@ -94,13 +110,11 @@ final class Rollout implements Judgment {
 
     @Override
     public void update(List<InstanceReport> reports, Duration elapsed) {
-        boolean stalled = isObserving()
-                && elapsed.compareTo(deadline().plus(MAX_DELAY)) > 0
+        boolean stalled = elapsed.compareTo(deadline().plus(MAX_DELAY)) > 0
                 && elapsed.compareTo(limits.reports().plus(limits.observation())) < 0;
         now = elapsed;
-        if ((unreadable || stalled) && observedUntil != null) {
-            // After an outage, the servers have the health from before it until the agents have synced again.
-            observedUntil = now.plus(limits.observation());
+        if ((unreadable || stalled) && phase != Phase.WAITING) {
+            enter(Phase.OBSERVING, now.plus(limits.observation()));
         }
         unreadable = false;
         Map<Follower.Id, Follower> current = Follower.group(reports, selected);
@@ -108,7 +122,7 @@ final class Rollout implements Judgment {
         turnedCritical.retainAll(current.keySet());
         verdicts.replaceAll((id, verdict) -> verdict.isAccepted() ? verdict : Verdict.of(id, Verdict.LEFT, ""));
         current.values().forEach(this::judge);
-        if (!decided) {
+        if (!isDecided()) {
             advance(current.values());
         }
     }
@@ -156,16 +170,25 @@ final class Rollout implements Judgment {
                 .allMatch(follower -> follower.outstanding(hasSeen).stream()
                         .allMatch(report -> overdue && blame.wasStuck(follower.id(), report)));
         if (shortage != null && !overdue) {
-            observedUntil = null;
-        } else if (shortage == null && reported && observedUntil == null) {
-            observedUntil = verdicts.isEmpty() ? now : now.plus(limits.observation());
+            enter(Phase.WAITING, limits.reports());
+        } else if (phase == Phase.WAITING && shortage == null && reported) {
+            enter(Phase.OBSERVING, verdicts.isEmpty() ? now : now.plus(limits.observation()));
         }
-        boolean ended = (observedUntil == null || hasReached(observedUntil)) && (complete || overdue);
+        boolean ended = phase != Phase.OBSERVING && hasReached(phaseEnd) && (complete || overdue);
+        if (phase == Phase.OBSERVING && hasReached(phaseEnd)) {
+            enter(Phase.CONFIRMING, now.plus(Collections.min(List.of(now.minus(phaseEnd), MAX_DELAY))));
+        }
+        awaitsNewcomer = phase == Phase.CONFIRMING && !complete && !overdue;
         if (turnedCritical.size() > 1 || (!turnedCritical.isEmpty() && (ended || shortage != null))) {
             decide(new Failure("a health check started to fail", true));
         } else if (ended) {
             conclude(current, shortage);
         }
+    }
+
+    private void enter(Phase next, Duration end) {
+        phase = next;
+        phaseEnd = end;
     }
 
     private @Nullable Failure shortage(List<Follower> healthy) {
@@ -204,7 +227,7 @@ final class Rollout implements Judgment {
 
     /** Keeps the first failure, except that a new one takes precedence. */
     private void decide(@Nullable Failure found) {
-        decided = true;
+        enter(Phase.DECIDED, now);
         if (failure == null || (found != null && found.isNew() && !failure.isNew())) {
             failure = found;
         }
@@ -216,7 +239,7 @@ final class Rollout implements Judgment {
         now = elapsed;
         unreadable = true;
         if (hasReached(
-                observedUntil == null ? limits.reports() : limits.reports().plus(limits.observation()))) {
+                phase == Phase.WAITING ? limits.reports() : limits.reports().plus(limits.observation()))) {
             String message = "the reports could not be read: " + error;
             verdicts.replaceAll(
                     (id, verdict) -> verdict.is(Verdict.PENDING) ? Verdict.of(id, Verdict.SILENT, message) : verdict);
@@ -230,16 +253,16 @@ final class Rollout implements Judgment {
 
     @Override
     public boolean isDecided() {
-        return decided;
+        return phase == Phase.DECIDED;
     }
 
     @Override
     public Duration deadline() {
-        return observedUntil == null || hasReached(observedUntil) ? limits.reports() : observedUntil;
+        return awaitsNewcomer ? limits.reports() : phaseEnd;
     }
 
-    boolean isObserving() {
-        return !unreadable && observedUntil != null && !hasReached(observedUntil);
+    Phase phase() {
+        return phase;
     }
 
     boolean isUnreadable() {

@@ -80,16 +80,18 @@ final class SyncOutput {
 
     /** Prints a line when the phase changes, and at intervals within it. */
     void progress(Rollout rollout, Duration elapsed) {
-        if (rollout.isObserving() == wasObserving && elapsed.compareTo(nextProgress) < 0) {
+        boolean observing = rollout.phase() == Rollout.Phase.OBSERVING && !rollout.isUnreadable();
+        int pending = rollout.count(Verdict.PENDING);
+        boolean finishing = rollout.phase() == Rollout.Phase.CONFIRMING && pending == 0 && !rollout.isUnreadable();
+        if (finishing || (observing == wasObserving && elapsed.compareTo(nextProgress) < 0)) {
             return;
         }
-        wasObserving = rollout.isObserving();
+        wasObserving = observing;
         nextProgress = elapsed.plus(PROGRESS_INTERVAL);
         if (rollout.isUnreadable()) {
             println("Cannot read the reports, retrying.");
             return;
         }
-        int pending = rollout.count(Verdict.PENDING);
         String awaited = pending == 0 ? "healthy instances" : KeyFiles.count(pending, "report");
         long seconds =
                 Math.max(0, Math.ceilDiv(rollout.deadline().minus(elapsed).toMillis(), 1000));

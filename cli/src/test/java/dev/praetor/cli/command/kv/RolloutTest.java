@@ -102,6 +102,9 @@ final class RolloutTest {
 
     private static Result step(Rollout rollout, int second, InstanceReport... reports) {
         rollout.update(List.of(reports), Duration.ofSeconds(second));
+        if (rollout.phase() == Rollout.Phase.CONFIRMING) {
+            rollout.update(List.of(reports), Duration.ofSeconds(second));
+        }
         Rollout.Failure failure = rollout.failure();
         if (failure == null) {
             return rollout.isDecided() ? Result.WORKS : Result.UNDECIDED;
@@ -216,7 +219,7 @@ final class RolloutTest {
             Rollout rollout = start(0, applied("a", OLD));
             step(rollout, 1, applied("a", WRITTEN));
             rollout.unreadable("no leader", Duration.ofSeconds(20));
-            assertThat(rollout.isObserving()).isFalse();
+            assertThat(rollout.isUnreadable()).isTrue();
             assertThat(step(rollout, 40, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
             assertThat(step(rollout, 69, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
             assertThat(step(rollout, 70, healthy ? applied("a", WRITTEN) : critical("a", WRITTEN)))
@@ -230,7 +233,8 @@ final class RolloutTest {
         step(rollout, 1, applied("a", WRITTEN));
         assertThat(step(rollout, 35, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
         assertThat(step(rollout, 70, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
-        assertThat(step(rollout, 105, applied("a", WRITTEN))).isEqualTo(Result.WORKS);
+        assertThat(step(rollout, 105, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
+assertThat(step(rollout, 107, applied("a", WRITTEN))).isEqualTo(Result.WORKS);
     }
 
     @Test
@@ -241,5 +245,16 @@ final class RolloutTest {
         assertThat(rollout.isDecided()).isFalse();
         rollout.unreadable("no leader", Duration.ofSeconds(WAIT + OBSERVE));
         assertThat(rollout.failure()).isEqualTo(new Rollout.Failure("the reports could not be read: no leader", true));
+    }
+
+    @Test
+    void theReadingThatEndsTheObservationMayBeStale() {
+        for (int arrival : List.of(31, 32, 200)) {
+            Rollout rollout = start(0, applied("a", OLD));
+            step(rollout, 1, applied("a", WRITTEN));
+            rollout.update(List.of(applied("a", WRITTEN)), Duration.ofSeconds(arrival));
+            assertThat(rollout.isDecided()).isFalse();
+            assertThat(step(rollout, arrival, critical("a", WRITTEN))).isEqualTo(Result.UNDONE);
+        }
     }
 }
