@@ -49,7 +49,8 @@ public final class Formats {
         try {
             return new Choice(prefix, NamePattern.of(pattern), syntax);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("the pattern " + GoQuote.quote(pattern) + " is malformed: " + e.getMessage(), e);
+            throw new IllegalArgumentException(
+                    "the pattern " + GoQuote.quote(pattern) + " is malformed: " + e.getMessage(), e);
         }
     }
 

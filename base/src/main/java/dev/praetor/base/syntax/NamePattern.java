@@ -23,7 +23,7 @@ public final class NamePattern {
         this.whole = whole;
     }
 
-    /** @throws IllegalArgumentException if the pattern is malformed */
+    /** Parses a pattern, or throws {@link IllegalArgumentException} if it is malformed. */
     public static NamePattern of(String pattern) {
         String glob = pattern.endsWith("/") ? pattern.substring(0, pattern.length() - 1) : pattern;
         String anchored = glob.contains("/") ? glob.replaceFirst("^\\.?/", "") : "**/" + glob;
@@ -35,13 +35,16 @@ public final class NamePattern {
         int[] characters = name.codePoints().toArray();
         BitSet start = new BitSet();
         start.set(0);
-        return whole.ends(start, characters).stream().anyMatch(end -> end == characters.length || characters[end] == '/');
+        return whole.ends(start, characters).stream()
+                .anyMatch(end -> end == characters.length || characters[end] == '/');
     }
 
     private static Element one(IntPredicate wanted) {
         return (starts, name) -> {
             BitSet ends = new BitSet();
-            starts.stream().filter(at -> at < name.length && wanted.test(name[at])).forEach(at -> ends.set(at + 1));
+            starts.stream()
+                    .filter(at -> at < name.length && wanted.test(name[at]))
+                    .forEach(at -> ends.set(at + 1));
             return ends;
         };
     }

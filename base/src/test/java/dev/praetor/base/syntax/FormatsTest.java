@@ -79,12 +79,16 @@ final class FormatsTest {
         for (String glob : pairs(parts)) {
             PathMatcher oracle = FileSystems.getDefault().getPathMatcher("glob:" + glob);
             for (String name : pairs(letters)) {
-                assertThat(NamePattern.of(glob).matches(name)).as("%s on %s", glob, name).isEqualTo(oracle.matches(Path.of(name)));
+                assertThat(NamePattern.of(glob).matches(name))
+                        .as("%s on %s", glob, name)
+                        .isEqualTo(oracle.matches(Path.of(name)));
             }
         }
     }
 
     private static List<String> pairs(List<String> parts) {
-        return parts.stream().flatMap(first -> parts.stream().map(first::concat)).toList();
+        return parts.stream()
+                .flatMap(first -> parts.stream().map(first::concat))
+                .toList();
     }
 }

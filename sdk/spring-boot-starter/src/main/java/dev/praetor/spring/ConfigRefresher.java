@@ -237,7 +237,8 @@ final class ConfigRefresher implements SmartLifecycle {
             if (!retrying) {
                 retrying = true;
                 LOG.warn("Cannot check a deletion of keys, retrying: " + unavailable.getMessage());
-                CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, this::startThread).execute(this::retry);
+                CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, this::startThread)
+                        .execute(this::retry);
             }
             return true;
         }

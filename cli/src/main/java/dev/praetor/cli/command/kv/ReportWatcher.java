@@ -105,7 +105,10 @@ record ReportWatcher(ConsulClient client, ScopedRequests requests, String prefix
     }
 
     private Target target() {
-        return requests.inDatacenter(ConfigReport.PATH).with("prefix", prefix).with("redacted", "").with("consistent", "");
+        return requests.inDatacenter(ConfigReport.PATH)
+                .with("prefix", prefix)
+                .with("redacted", "")
+                .with("consistent", "");
     }
 
     private static List<InstanceReport> reports(AgentResponse response) throws ClientException {

@@ -92,7 +92,7 @@ final class Rollout implements Judgment {
         this.selected = selected;
         this.hasSeen = hasSeen;
         this.limits = limits;
- phaseEnd = limits.reports();
+        phaseEnd = limits.reports();
         Map<Follower.Id, Follower> followers = Follower.group(before, selected);
         blame = new Blame(followers);
         healthyBefore = healthy(followers.values());

@@ -53,7 +53,7 @@ final class SourceDirectory {
     }
 
     static SourceDirectory scan(String directory, List<String> exclude) throws ClientException {
-List<NamePattern> excluded = patterns(exclude);
+        List<NamePattern> excluded = patterns(exclude);
         if (directory.isEmpty()) {
             throw new ClientException("the directory argument is empty. Use . for the current directory");
         }

@@ -30,7 +30,8 @@ final class ValueMask {
             Pattern.compile("(?m)\"([\\w.-]++)\" *+:|^[ \\t-]*+([\\w.-]++) *+(?::(?!\\S)|=[^=\\r\\n])");
 
     /** A word too short for {@link #WORD}. It counts only as the whole value of a key or setting. */
-    private static final Pattern SHORT = Pattern.compile("(?m)(?:^|[:=>])[ \\t\"']*+([^\\s\"',;<{}]{2,3}+)[ \\t\"']*+(?=$|[,;<}])");
+    private static final Pattern SHORT =
+            Pattern.compile("(?m)(?:^|[:=>])[ \\t\"']*+([^\\s\"',;<{}]{2,3}+)[ \\t\"']*+(?=$|[,;<}])");
 
     private final Set<String> shortValues = new HashSet<>();
     private final List<String> values = new ArrayList<>();

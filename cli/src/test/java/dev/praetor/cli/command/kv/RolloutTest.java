@@ -234,7 +234,7 @@ final class RolloutTest {
         assertThat(step(rollout, 35, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
         assertThat(step(rollout, 70, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
         assertThat(step(rollout, 105, applied("a", WRITTEN))).isEqualTo(Result.UNDECIDED);
-assertThat(step(rollout, 107, applied("a", WRITTEN))).isEqualTo(Result.WORKS);
+        assertThat(step(rollout, 107, applied("a", WRITTEN))).isEqualTo(Result.WORKS);
     }
 
     @Test
