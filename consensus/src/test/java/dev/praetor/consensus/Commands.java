@@ -31,6 +31,10 @@ import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.backup.SharedSchedule;
+import dev.praetor.model.candidate.Canary;
+import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.candidate.CandidateTransition;
+import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.catalog.Coord;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.HealthCheckCodec;
@@ -92,6 +96,7 @@ import dev.praetor.model.settings.SettingsUpdate;
 import dev.praetor.model.settings.StoredSettings;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.backup.BackupStateModule;
+import dev.praetor.state.candidate.CandidateStateModule;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.Stamp;
 import dev.praetor.state.config.ConfigEntryStateModule;
@@ -260,6 +265,23 @@ public final class Commands {
                                         Duration.ofHours(1),
                                         List.of(new BackupStatus("/backups", null, "disk full"))),
                                 new WriteRequest(""))),
+                new Command(
+                        CandidateStateModule.START,
+                        new StoredCandidate(
+                                new Candidate(
+                                        "id",
+                                        Bytes.of("config/"),
+                                        "m",
+                                        Candidate.ACTIVE,
+                                        List.of(Bytes.of("config/a")),
+                                        List.of(new Canary("n1", "web", "web")),
+                                        0,
+                                        0),
+                                List.of(),
+                                9)),
+                new Command(
+                        CandidateStateModule.UPDATE,
+                        new CandidateTransition("id", Bytes.of("config/"), Candidate.EXPIRED, 9)),
                 new Command(
                         ReportStateModule.REPORT_CONFIG,
                         new ReportWrite(

@@ -21,6 +21,7 @@ public final class AllMethods {
                     AclMethods.class,
                     AgentlessMethods.class,
                     BackupMethods.class,
+                    CandidateMethods.class,
                     CatalogMethods.class,
                     ClusterCaMethods.class,
                     ConfigMethods.class,

@@ -8,6 +8,7 @@ import dev.praetor.server.clustersettings.SettingsModule;
 import dev.praetor.server.endpoint.acl.AclModule;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.endpoint.ca.CaModule;
+import dev.praetor.server.endpoint.candidate.CandidateModule;
 import dev.praetor.server.endpoint.catalog.CatalogModule;
 import dev.praetor.server.endpoint.config.ConfigModule;
 import dev.praetor.server.endpoint.coordinate.CoordinateModule;
@@ -87,6 +88,7 @@ final class ServerModules {
                 new ConfigModule(gateways::statusWritten, extensions.proxyImpact()),
                 new RemovalModule(),
                 new ReportModule(),
+                new CandidateModule(),
                 new KvModule(sessions.lockDelays()),
                 sessions,
                 operator,

@@ -6,6 +6,7 @@ import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.cluster.GossipPools;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.http.Routes;
+import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.telemetry.CountedRouter;
@@ -59,6 +60,7 @@ final class AgentContext {
     final Routes routes = new Routes();
     final LocalState localState = new LocalState();
     final DeferredComponent<GossipPools> gossip = new DeferredComponent<>();
+    final DeferredComponent<LocalApi> localApi = new DeferredComponent<>();
     final DeferredComponent<Core> core = new DeferredComponent<>();
     private final AtomicReference<RuntimeConfig> current;
 

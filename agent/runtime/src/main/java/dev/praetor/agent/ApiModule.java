@@ -42,7 +42,12 @@ record ApiModule(Api api, AclGuard guard, AgentCache cache, LiveSettings setting
         AclGuard guard = new AclGuard(agent.permissions, api.parameters()::token, node);
 
         Routes routes = agent.routes;
-        ServerEndpoints.register(routes, api, guard, new EventStreams(api, agent.timers, agent.blocking));
+        ServerEndpoints.register(
+                routes,
+                api,
+                guard,
+                new EventStreams(api, agent.timers, agent.blocking),
+                serviceId -> agent.localApi.created().nodeOf(serviceId));
         AclRoutes.register(routes, api, guard);
         SnapshotEndpoint.register(routes, api, new DeferredCore(agent.core));
         EventEndpoints.register(routes, api, events, guard);

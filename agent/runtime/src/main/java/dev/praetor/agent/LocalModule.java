@@ -34,7 +34,8 @@ final class LocalModule {
         LocalComponents local = create(agent);
         agent.tokens.onChange(local::tokensChanged);
         ClusterApi cluster = AgentlessApiModule.install(agent, http.api());
-        AgentRoutes.registerLocal(agent.routes, local.api(cluster, http.guard()));
+        agent.localApi.complete(local.api(cluster, http.guard()));
+        AgentRoutes.registerLocal(agent.routes, agent.localApi.created());
         agent.lifecycle.onStart(
                 Start.DEFINITIONS,
                 () -> define(() ->

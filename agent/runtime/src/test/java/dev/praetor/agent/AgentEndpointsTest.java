@@ -113,7 +113,7 @@ class AgentEndpointsTest {
         local.start(List.of());
         Api api = new Api(server.router(), cache, settings, "dc1", "n", () -> "");
         Routes routes = new Routes();
-        ServerEndpoints.register(routes, api, guard, new EventStreams(api, timers, blocking));
+        ServerEndpoints.register(routes, api, guard, new EventStreams(api, timers, blocking), _ -> "n");
         UiEndpoints.register(
                 routes,
                 api,

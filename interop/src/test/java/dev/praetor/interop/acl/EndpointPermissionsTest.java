@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -228,7 +229,13 @@ class EndpointPermissionsTest {
 
     /** Returns an empty string if the request fully succeeds, and otherwise the error or the kind of filtering. */
     private String outcome(PermissionRow row, String secret) {
-        Response response = call(row, secret);
+        Response response =
+                row.subject().contains("/v1/praetor/candidate") ? callWithCandidate(row, secret) : call(row, secret);
+        if (row.deniedOutcome().equals("stored")
+                && response.status() == 403
+                && response.body().contains("lacks permission '" + row.resource() + ":" + row.access() + "'")) {
+            return "stored";
+        }
         Matcher error = OPERATION_ERROR.matcher(response.body());
         if (error.find()) {
             return error.group(1).replace("\\\"", "\"");
@@ -253,6 +260,21 @@ class EndpointPermissionsTest {
             return visible ? "shown, but something else is hidden: " + response.body() : "hidden";
         }
         return visible ? "" : "silent";
+    }
+
+    private Response callWithCandidate(PermissionRow row, String secret) {
+        String id = UUID.randomUUID().toString();
+        variables.put("candidate", id);
+        agent.put("/v1/praetor/config-reports", """
+            {"Node": "n1", "ServiceID": "web", "Prefix": "k/", "Index": 1, "Status": "applied", "Candidate": "none"}
+            """);
+        agent.put("/v1/praetor/candidates?prefix=k/&id=" + id, """
+            {"Set": [{"Key": "k/tried"}], "Canaries": [{"Node": "n1", "ServiceID": "web"}]}
+            """);
+        Response response = call(row, secret);
+        // This also ends the candidate.
+        agent.send("DELETE", "/v1/kv/k/tried", "", AclAgent.MANAGEMENT, true);
+        return response;
     }
 
     private Response call(PermissionRow row, String secret) {

@@ -60,7 +60,12 @@ final class OpenApiTest {
         GET    | internal/ui/node/n1 |
         GET    | internal/ui/service-topology/web?kind= |
         GET    | praetor/backup |
-        PUT    | praetor/config-reports | {"Node": "n1", "ServiceID": "web", "Index": 1, "Status": "applied"}
+        PUT    | praetor/config-reports | {"Node": "n1", "ServiceID": "web", "Index": 1, "Status": "applied", "Candidate": "none"}
+        PUT    | praetor/candidates?prefix=k&id=00000000-0000-4000-8000-000000000001 | {"Set": [{"Key": "k/tried"}], "Canaries": [{"Node": "n1", "ServiceID": "web"}]}
+        GET    | praetor/candidates |
+        PUT    | praetor/candidate-renew?id=00000000-0000-4000-8000-000000000001 |
+        PUT    | praetor/candidate-store?prefix=k&id=00000000-0000-4000-8000-000000000001 | {"Set": [{"Key": "k/tried"}]}
+        DELETE | praetor/candidates?id=00000000-0000-4000-8000-000000000001 |
         GET    | praetor/config-reports?key=web |
         DELETE | praetor/config-reports?node=n1&service-id=web |
         GET    | praetor/connect/explain?source=web&destination=db |

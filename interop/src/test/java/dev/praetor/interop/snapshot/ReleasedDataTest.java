@@ -147,6 +147,31 @@ final class ReleasedDataTest {
         }
     }
 
+    @Test
+    void canariesWaitUntilTheUpgradeIsFinished() throws IOException {
+        unpack("sixth");
+        try (TestAgent server = TestAgent.start(directory, flags("server", responses()))) {
+            server.put("/v1/agent/service/register", "{\"Name\": \"edge\"}");
+            String read = "/v1/kv/edge/?recurse&service-id=edge";
+            String reports = "/v1/praetor/config-reports";
+            String report = """
+                {"ServiceID": "edge", "Prefix": "edge/", "Index": 1, "Status": "rejected", "Candidate": "none"}
+                """;
+            assertThat(server.get(read).headers().firstValue("X-Praetor-Candidate"))
+                    .isEmpty();
+            assertThat(server.put(reports, report).body()).isEqualTo("true");
+            assertThat(server.get(reports).body()).doesNotContain("Candidate", "RejectedSince");
+            assertThat(server.get("/v1/praetor/candidates").body()).contains("operator finish-upgrade");
+            assertThat(server.log()).doesNotContain("feature=canaries", "candidates");
+
+            assertThat(server.put("/v1/praetor/finish-upgrade", "").body()).isEqualTo("true");
+            assertThat(server.get(read).headers().firstValue("X-Praetor-Candidate"))
+                    .contains("none");
+            server.put(reports, report);
+            assertThat(server.get(reports).body()).contains("Candidate", "RejectedSince");
+        }
+    }
+
     /** Applications report by default, which must neither end the chance to downgrade nor fill the log. */
     @Test
     void configReportsWaitUntilTheUpgradeIsFinished() throws IOException {

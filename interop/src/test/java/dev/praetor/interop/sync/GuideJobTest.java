@@ -71,7 +71,7 @@ final class GuideJobTest {
         return builder.start();
     }
 
-    private static String fromGuide(String pattern) throws IOException {
+    static String fromGuide(String pattern) throws IOException {
         String guide = Files.readString(GeneratedFile.root().resolve("docs/develop/configuration.md"));
         return Pattern.compile(pattern)
                 .matcher(guide)

@@ -35,6 +35,9 @@ public record Feature(String name) {
     /** Reports of which configuration each service instance has applied. */
     public static final Feature CONFIG_REPORTS = new Feature("config-reports");
 
+    /** Candidates, and the fields that config reports gained with them. */
+    public static final Feature CANARIES = new Feature("canaries");
+
     /** Keys that expire. */
     public static final Feature TTL = new Feature("ttl");
 

@@ -9,6 +9,7 @@ public final class Features {
     public static final Set<Feature> SUPPORTED = Set.of(
             Feature.AGENTLESS,
             Feature.BACKUP,
+            Feature.CANARIES,
             Feature.CA_ROTATION,
             Feature.BACKUP_SCHEDULE,
             Feature.CONFIG_REPORTS,

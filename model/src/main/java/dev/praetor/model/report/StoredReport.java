@@ -1,8 +1,17 @@
 package dev.praetor.model.report;
 
+import dev.praetor.model.wire.Addition;
 import dev.praetor.model.wire.GoStruct;
 import dev.praetor.model.wire.Unsigned;
+import org.jspecify.annotations.Nullable;
 
-/** A row of the reports table. */
+/**
+ * A row of the reports table.
+ *
+ * @param history includes this report; null if it was stored while a server could still run release 0.6
+ */
 @GoStruct("StoredReport")
-public record StoredReport(ConfigReport report, @Unsigned long modifyIndex) {}
+public record StoredReport(
+        ConfigReport report,
+        @Unsigned long modifyIndex,
+        @Addition @Nullable ReportHistory history) {}

@@ -10,6 +10,7 @@ import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.backup.BackupStateModule;
+import dev.praetor.state.candidate.CandidateStateModule;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.connect.CaStateModule;
@@ -38,6 +39,7 @@ final class QuotaExemptions {
             MessageType.ACL_BOOTSTRAP,
             MessageType.ACL_AUTH_METHOD_DELETE,
             KeyTtlCommands.EXPIRE_KEYS,
+            CandidateStateModule.UPDATE,
             AgentlessCommands.PRUNE,
             CaStateModule.CONNECT_CA,
             CaStateModule.CONNECT_CA_LEAF,

@@ -4,6 +4,8 @@ import dev.praetor.base.Bytes;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.candidate.CandidateBuilder;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Coordinate;
 import dev.praetor.model.catalog.HealthCheck;
@@ -21,6 +23,7 @@ import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.session.Session;
 import dev.praetor.server.watch.AclFilter;
+import dev.praetor.state.candidate.ListFollowed;
 import dev.praetor.state.config.HealthWithThresholds;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +42,15 @@ public final class AclFilters {
             List.of(Resource.KEY),
             (permissions, entry) ->
                     permissions.allows(Resource.KEY, Access.READ, entry.key().array()));
+
+    public static final AclFilter<ListFollowed.Version> FOLLOWED_KEYS = KEYS.within(
+            ListFollowed.Version::entries,
+            (version, entries) -> entries.size() == version.entries().size()
+                    ? version
+                    : new ListFollowed.Version(entries, version.candidate()));
+
+    public static final AclFilter<List<Candidate>> CANDIDATES =
+            new AclFilter<>(List.of(Resource.SERVICE, Resource.KEY), AclFilters::visibleCandidates);
 
     public static final AclFilter<List<InstanceReport>> CONFIG_REPORTS =
             rows(List.of(Resource.SERVICE, Resource.KEY), AclFilters::canReadReport);
@@ -118,6 +130,29 @@ public final class AclFilters {
                 .allowedNames(Resource.KEY, access)
                 .firstAllowed(keys.name().array());
         return first != null && keys.matches(Bytes.wrap(first));
+    }
+
+    private static List<Candidate> visibleCandidates(Authorizer permissions, List<Candidate> candidates) {
+        List<Candidate> visible = candidates.stream()
+                .filter(candidate -> canReadCandidate(permissions, candidate))
+                .map(candidate -> visiblePart(permissions, candidate))
+                .toList();
+        return visible.equals(candidates) ? candidates : visible;
+    }
+
+    public static boolean canReadCandidate(Authorizer permissions, Candidate candidate) {
+        return permissions.allows(Resource.KEY, Access.READ, candidate.prefix().array());
+    }
+
+    /** Returns a candidate without the message, keys and canaries that the caller cannot read. */
+    public static Candidate visiblePart(Authorizer permissions, Candidate candidate) {
+        return CandidateBuilder.from(candidate)
+                .message(canReadCandidate(permissions, candidate) ? candidate.message() : "")
+                .keys(Filters.keep(candidate.keys(), key -> permissions.allows(Resource.KEY, Access.READ, key.array())))
+                .canaries(Filters.keep(
+                        candidate.canaries(),
+                        canary -> permissions.allows(Resource.SERVICE, Access.READ, canary.serviceName())))
+                .build();
     }
 
     private static boolean canReadReport(Authorizer permissions, InstanceReport report) {

@@ -4,6 +4,10 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.gossip.cluster.Pools;
+import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.feature.Feature;
+import dev.praetor.model.feature.FeatureErrors;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.ca.MeshCa;
@@ -77,5 +81,24 @@ public record ServerContext(
 
     public Pools pools() {
         return tools.pools();
+    }
+
+    /**
+     * Returns whether a feature that {@code operator finish-upgrade} turns on is available. A server without a data
+     * directory has nothing to downgrade, so it need not wait for that.
+     */
+    public boolean isEnabled(Feature feature) {
+        return settings.dataDirectory() == null || features.isOpen(feature);
+    }
+
+    /** Rejects a request for a feature unless {@code enabledWith} {@linkplain #isEnabled is enabled}. */
+    public void requireEnabled(Feature feature, Feature enabledWith) {
+        if (!isEnabled(enabledWith)) {
+            throw new RpcException(
+                    ErrorCode.FEATURE_UNAVAILABLE,
+                    FeatureErrors.unavailable(
+                            feature,
+                            "prevents a downgrade, so it is off until you run \"praetor operator finish-upgrade\""));
+        }
     }
 }

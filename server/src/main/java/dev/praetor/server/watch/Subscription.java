@@ -5,6 +5,7 @@ import dev.praetor.model.catalog.InstanceSet;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.candidate.ListFollowed;
 import dev.praetor.state.config.HealthWithThresholds;
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.interest.Query;
@@ -190,6 +191,7 @@ final class Subscription<T> {
         Object value = switch (found.value()) {
             case InstanceSet set -> set.instances();
             case HealthWithThresholds.Result health -> health.instances();
+            case ListFollowed.Version version -> version.entries();
             case null, default -> found.value();
         };
         if (value instanceof PageKeys.Result page) {

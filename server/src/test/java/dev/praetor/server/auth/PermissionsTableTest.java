@@ -24,6 +24,7 @@ import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.AllMethods;
+import dev.praetor.protocol.CandidateMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.ConfigReportMethods;
@@ -52,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -213,6 +215,7 @@ class PermissionsTableTest {
                 prepare();
                 prepareAgentless(row);
                 prepareConfigReport(row);
+                prepareCandidate(row);
                 prepareMesh(row);
                 prepareHistory(row);
                 preparePeering(row);
@@ -238,6 +241,20 @@ class PermissionsTableTest {
         if (row.method().equals(ConfigReportMethods.LIST.name())) {
             asRoot(ConfigReportMethods.APPLY, """
                 {"Report": {"Node": "n1", "ServiceID": "web", "Prefix": "k/", "Index": 1, "Status": "applied"}}
+                """);
+        }
+    }
+
+    private void prepareCandidate(Row row) {
+        asRoot(KvMethods.APPLY, "{\"Op\": \"delete\", \"DirEnt\": {\"Key\": \"k/tried\"}}");
+        if (row.method().startsWith("Candidate.")) {
+            variables.put("candidate", new UUID(0, tokens).toString());
+            asRoot(ConfigReportMethods.APPLY, """
+                {"Report": {"Node": "n1", "ServiceID": "web", "Prefix": "k/", "Index": 1, "Status": "applied", "Candidate": "none"}}
+                """);
+            asRoot(CandidateMethods.START, """
+                {"ID": "${candidate}", "Prefix": "k/", "Changes": {"Set": [{"Key": "k/tried"}]},
+                 "Canaries": [{"Node": "n1", "ServiceID": "web"}]}
                 """);
         }
     }
@@ -324,7 +341,7 @@ class PermissionsTableTest {
 
     private static String expected(Row row, String level, ACLToken token) {
         String target = row.name().isEmpty() ? "" : " on \"" + row.name() + "\"";
-        if (row.ifDenied().equals("stored") && !level.equals("read")) {
+        if (row.ifDenied().equals("stored") && !List.of("read", "list").contains(level)) {
             target = " on the existing " + row.resource() + " that the request refers to";
         }
         if (row.ifDenied().equals("code")) {

@@ -42,6 +42,12 @@ import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.backup.SharedSchedule;
+import dev.praetor.model.candidate.Canary;
+import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.candidate.CandidateSync;
+import dev.praetor.model.candidate.CandidateTransition;
+import dev.praetor.model.candidate.CandidateUpdate;
+import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.ConnectProxyConfigBuilder;
 import dev.praetor.model.catalog.Coord;
@@ -83,6 +89,9 @@ import dev.praetor.model.kv.ExpireKeys;
 import dev.praetor.model.kv.ExpiringKeyRequest;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.kv.SetExpiringKey;
+import dev.praetor.model.kv.SyncChanges;
+import dev.praetor.model.kv.SyncEntry;
+import dev.praetor.model.kv.SyncRequest;
 import dev.praetor.model.mesh.EnableVirtualIpsRequest;
 import dev.praetor.model.mesh.ServiceVirtualIp;
 import dev.praetor.model.migration.MigrationRecord;
@@ -126,6 +135,7 @@ import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.AgentlessMethods;
 import dev.praetor.protocol.BackupMethods;
+import dev.praetor.protocol.CandidateMethods;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.ConfigReportMethods;
@@ -149,6 +159,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -226,9 +237,20 @@ final class Generators {
                                         any("", "a/"),
                                         1 + random.nextInt(9),
                                         any("applied", "rejected"),
-                                        name()),
+                                        name(),
+                                        any("", Candidate.NONE, Candidate.NONE, candidateId())),
                                 random.nextInt(4) == 0,
                                 TOKEN));
+            case "START_CANDIDATE" -> candidate();
+            case "UPDATE_CANDIDATE" ->
+                input(
+                        new CandidateTransition(
+                                candidateId(),
+                                Bytes.EMPTY,
+                                any(Candidate.ACTIVE, Candidate.CANCELED, Candidate.EXPIRED),
+                                random.nextInt(2)),
+                        CandidateMethods.UPDATE,
+                        new CandidateUpdate("dc1", candidateId(), random.nextBoolean(), TOKEN));
             case "AGENTLESS_PRUNE" -> new Input(new PruneDefinitions(List.of("c", "orphan")), null);
             case "EXPIRE_KEYS" ->
                 new Input(new ExpireKeys(List.of(entry().key(), entry().key()), random.nextLong()), null);
@@ -622,5 +644,24 @@ final class Generators {
                         .replace("$B", name());
         return EntryReader.read(JsonReader.decode(
                 json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), Codecs.ANY, JsonMode.STRICT));
+    }
+
+    private String candidateId() {
+        return new UUID(0, random.nextInt(8)).toString();
+    }
+
+    private Input candidate() {
+        DirEntry entry = entry();
+        List<Canary> canaries = List.of(new Canary(node(), name()));
+        Candidate candidate =
+                new Candidate(candidateId(), Bytes.EMPTY, "", Candidate.ACTIVE, List.of(entry.key()), canaries, 0, 0);
+        SyncChanges changes = new SyncChanges(List.of(new SyncEntry(entry.key(), entry.value(), 0)), null);
+        return input(
+                new StoredCandidate(candidate, List.of(entry), 0),
+                CandidateMethods.START,
+                new CandidateSync(
+                        candidate.id(),
+                        canaries,
+                        new SyncRequest("dc1", Bytes.EMPTY, changes, false, 0, false, false, "", TOKEN)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
@@ -87,6 +88,7 @@ public final class KeyStore {
     }
 
     private void write(DirEntry entry, @Nullable DirEntry existing, @Unsigned long lockIndex, String session) {
+        endCandidate(entry.key());
         makePermanent(entry.key());
         Bytes value = entry.value() == null || entry.value().isEmpty() ? null : entry.value();
         if (existing == null) {
@@ -114,6 +116,11 @@ public final class KeyStore {
                 new RaftIndex(existing.raftIndex().createIndex(), transaction.index())));
     }
 
+    /** Also for a write that changes nothing, because writing the stored value is a way to overrule a candidate. */
+    private void endCandidate(Bytes key) {
+        Candidates.endIf(transaction, Candidate.WRITTEN, candidate -> candidate.changes(key));
+    }
+
     private void makePermanent(Bytes key) {
         if (Deadlines.areMaintained(transaction)) {
             Deadlines.remove(transaction, key);
@@ -124,8 +131,9 @@ public final class KeyStore {
         transaction.put(KeyTables.KEYS, entry);
     }
 
-    /** Deletes a key; nothing happens when it does not exist. */
+    /** Deletes a key, if it exists. */
     public void delete(Bytes key) {
+        endCandidate(key);
         if (transaction.remove(KeyTables.KEYS, KeyTables.rowKey(Scope.LOCAL, key)) != null) {
             transaction.put(KeyTables.TOMBSTONES, new Tombstone(key, transaction.index()));
             makePermanent(key);
@@ -135,10 +143,7 @@ public final class KeyStore {
     /** Deletes a key if its modify index matches. Also returns true if the key does not exist. */
     public boolean compareAndDelete(Bytes key, @Unsigned long expected) {
         DirEntry existing = get(key);
-        if (existing == null) {
-            return true;
-        }
-        if (existing.raftIndex().modifyIndex() != expected) {
+        if (existing != null && existing.raftIndex().modifyIndex() != expected) {
             return false;
         }
         delete(key);
@@ -147,6 +152,7 @@ public final class KeyStore {
 
     /** Deletes all keys that begin with a prefix. */
     public void deleteTree(Bytes prefix) {
+        Candidates.endIf(transaction, Candidate.WRITTEN, candidate -> candidate.changesUnder(prefix));
         List<Bytes> keys = new ArrayList<>();
         Cursor<DirEntry> cursor =
                 transaction.table(KeyTables.KEYS).rows().prefix(KeyTables.rowKey(Scope.LOCAL, prefix));

@@ -1,5 +1,6 @@
 package dev.praetor.state.kv;
 
+import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.system.Counter;
@@ -32,6 +33,7 @@ public final class Tombstones {
         for (Tombstone tombstone : expired) {
             transaction.remove(KeyTables.TOMBSTONES, KeyTables.rowKey(Scope.LOCAL, tombstone.key()));
         }
+        Candidates.reap(transaction, upTo);
         if (!expired.isEmpty()) {
             Counters.raise(transaction, Counter.KEYS_FLOOR, upTo);
         }
@@ -40,7 +42,10 @@ public final class Tombstones {
     /** Returns whether the changes created anything that must be reaped later. */
     public static boolean createdBy(ChangeSet changes) {
         for (Change<?> change : changes.changes()) {
-            if (change.after() instanceof Tombstone || change.after() instanceof Extinction) {
+            if (change.after() instanceof Tombstone
+                    || change.after() instanceof Extinction
+                    || (change.after() instanceof StoredCandidate row
+                            && !row.candidate().isActive())) {
                 return true;
             }
         }
@@ -50,6 +55,7 @@ public final class Tombstones {
     /** Returns whether the state holds anything that must be reaped later. */
     public static boolean existIn(StateReader state) {
         return state.table(KeyTables.TOMBSTONES).rows().size() > 0
-                || state.table(SystemTables.EXTINCTIONS).rows().size() > 0;
+                || state.table(SystemTables.EXTINCTIONS).rows().size() > 0
+                || !Candidates.ended(state).isEmpty();
     }
 }

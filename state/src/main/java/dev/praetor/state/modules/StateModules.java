@@ -2,6 +2,7 @@ package dev.praetor.state.modules;
 
 import dev.praetor.state.acl.AclStateModule;
 import dev.praetor.state.backup.BackupStateModule;
+import dev.praetor.state.candidate.CandidateStateModule;
 import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.connect.CaStateModule;
 import dev.praetor.state.coordinate.CoordinateStateModule;
@@ -36,6 +37,7 @@ public final class StateModules {
             AutopilotStateModule.MODULE,
             BackupStateModule.MODULE,
             CaStateModule.MODULE,
+            CandidateStateModule.MODULE,
             CatalogStateModule.MODULE,
             ConfigEntryStateModule.MODULE,
             CoordinateStateModule.MODULE,

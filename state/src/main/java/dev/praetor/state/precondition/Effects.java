@@ -12,6 +12,9 @@ import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
 import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.ClusterRegistration;
+import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.candidate.CandidateTransition;
+import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
@@ -91,6 +94,13 @@ public final class Effects {
             case KVSRequest write -> addKey(write.op(), write.dirEnt().key());
             case SetExpiringKey write -> addKey("set", write.dirEnt().key());
             case ExpireKeys expired -> each(expired.keys(), key -> addKey("delete", key));
+            case StoredCandidate start ->
+                facts.add(Fact.keys(new NameFilter(start.candidate().prefix(), true)));
+            case CandidateTransition update -> {
+                if (!update.state().equals(Candidate.ACTIVE)) {
+                    facts.add(Fact.keys(new NameFilter(update.prefix(), true)));
+                }
+            }
             case RegisterRequest register -> addRegistration(register);
             case ClusterRegistration registration -> {
                 addRegistration(registration.toCatalog());

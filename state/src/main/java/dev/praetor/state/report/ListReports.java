@@ -1,8 +1,11 @@
 package dev.praetor.state.report;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.candidate.Canary;
+import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
+import dev.praetor.model.report.ReportHistory;
 import dev.praetor.model.report.StoredReport;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
@@ -11,6 +14,7 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.interest.Query;
+import dev.praetor.state.kv.Candidates;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.system.MarkKind;
 import dev.praetor.state.system.Marks;
@@ -52,6 +56,10 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
         reports.sort(ORDER);
         // A row leaves the result only when the table changes, so the index never falls.
         @Unsigned long index = snapshot.table(ReportStateModule.REPORTS).lastChange();
+        // A candidate's start and end change which reports are pending. The floor covers the reaped ones.
+        if (!reports.isEmpty()) {
+            index = Math.max(index, snapshot.table(Candidates.TABLE).rows().mark(new byte[0]));
+        }
         for (String service : services(reports)) {
             index = Math.max(index, Marks.index(snapshot, Scope.LOCAL, MarkKind.HEALTH, service));
         }
@@ -94,7 +102,7 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
 
     private boolean matches(ConfigReport report) {
         return (prefix.startsWith(report.prefix()) || (!isKey && report.prefix().startsWith(prefix)))
-                && (!onlyRejected || report.status().equals(ConfigReport.REJECTED))
+                && (!onlyRejected || report.rejectsStoredVersion())
                 && (serviceId.isEmpty() || Names.same(serviceId, report.serviceId()));
     }
 
@@ -102,6 +110,8 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
         ConfigReport report = row.report();
         ServiceInstance instance =
                 Objects.requireNonNull(CatalogReads.service(snapshot, report.node(), report.serviceId()));
+        ReportHistory history =
+                report.rejectsStoredVersion() && row.history() != null ? row.history() : ReportHistory.NONE;
         return new InstanceReport(
                 instance.node(),
                 instance.service().id(),
@@ -111,8 +121,21 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
                 report.status(),
                 report.reason(),
                 CatalogReads.health(snapshot, instance),
-                KeyReads.isKnownToDiffer(snapshot, Bytes.of(report.prefix()), report.index()),
-                row.modifyIndex());
+                isPending(snapshot, report),
+                row.modifyIndex(),
+                report.candidate(),
+                history.rejectedSince(),
+                history.acceptedIndex());
+    }
+
+    private static boolean isPending(StateSnapshot snapshot, ConfigReport report) {
+        Bytes followed = Bytes.of(report.prefix());
+        StoredCandidate offered =
+                Candidates.offeredTo(snapshot, new Canary(report.node(), report.serviceId()), followed);
+        boolean onOtherCandidate = offered == null
+                ? report.isOnCandidate()
+                : !offered.candidate().id().equals(report.candidate());
+        return onOtherCandidate || KeyReads.isKnownToDiffer(snapshot, followed, report.index());
     }
 
     @Override
@@ -122,7 +145,7 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
 
     @Override
     public Interest interestOf(List<InstanceReport> reports) {
-        List<Interest> parts = new ArrayList<>(List.of(interest()));
+        List<Interest> parts = new ArrayList<>(List.of(interest(), Candidates.TABLE.interest(Scope.LOCAL)));
         services(reports).forEach(service -> parts.add(new Interest.Service(Scope.LOCAL, service)));
         prefixes(reports).forEach(followed -> parts.add(new Interest.Prefix(Scope.LOCAL, followed)));
         return new Interest.AnyOf(parts);

@@ -1,7 +1,12 @@
 package dev.praetor.state.report;
 
+import dev.praetor.base.Bytes;
+import dev.praetor.model.candidate.Canary;
+import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.candidate.StoredCandidate;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.model.report.ConfigReport;
+import dev.praetor.model.report.ReportHistory;
 import dev.praetor.model.report.ReportWrite;
 import dev.praetor.model.report.ReportWriteCodec;
 import dev.praetor.model.report.StoredReport;
@@ -10,6 +15,8 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.CommandType;
+import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.kv.Candidates;
 import dev.praetor.state.schema.StateModule;
 import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.table.Index;
@@ -45,7 +52,7 @@ public final class ReportStateModule {
 
     /** Only the rejections, so that metrics and the overview need not read the other reports. */
     static final Index<StoredReport> REJECTIONS =
-            REPORTS.index(row -> row.report().status().equals(ConfigReport.REJECTED) ? key(row.report()) : null);
+            REPORTS.index(row -> row.report().rejectsStoredVersion() ? key(row.report()) : null);
 
     /** Stores or withdraws a report, and returns one of the outcomes in {@link ReportWrite}. */
     public static final CommandType REPORT_CONFIG = CommandType.of(
@@ -78,11 +85,20 @@ public final class ReportStateModule {
             return stored == null ? ReportWrite.UNCHANGED : ReportWrite.WRITTEN;
         }
         if (stored != null) {
-            return stored.equals(report) ? ReportWrite.UNCHANGED : ReportWrite.WRITTEN;
+            return stored.equals(report) && !confirmsCandidate(state, report)
+                    ? ReportWrite.UNCHANGED
+                    : ReportWrite.WRITTEN;
         }
         return ofInstance(state, report.node(), report.serviceId()).size() < ConfigReport.MAX_PER_INSTANCE
                 ? ReportWrite.WRITTEN
                 : ReportWrite.TOO_MANY;
+    }
+
+    /** Such a report is stored even if it is a repeat, as evidence that the canary still runs its candidate. */
+    public static boolean confirmsCandidate(StateReader state, ConfigReport report) {
+        StoredCandidate offered =
+                Candidates.offeredTo(state, new Canary(report.node(), report.serviceId()), Bytes.of(report.prefix()));
+        return offered != null && offered.candidate().id().equals(report.candidate());
     }
 
     /** Returns each instance that rejects one of its prefixes, once. */
@@ -98,11 +114,18 @@ public final class ReportStateModule {
         return instances;
     }
 
+    /** Returns whether an instance follows one of a candidate's keys, and has said that it can be a canary. */
+    public static boolean canTry(StateReader state, Canary instance, Candidate candidate) {
+        return ofInstance(state, instance.node(), instance.serviceId()).stream()
+                .map(StoredReport::report)
+                .anyMatch(report -> !report.candidate().isEmpty() && candidate.changesUnder(Bytes.of(report.prefix())));
+    }
+
     /** Removes the reports of an instance. */
     public static void removeForInstance(Transaction transaction, String node, String serviceId) {
         if (transaction.table(REPORTS).rows().size() > 0) {
             for (StoredReport row : ofInstance(transaction, node, serviceId)) {
-                transaction.remove(REPORTS, key(row.report()));
+                remove(transaction, row.report());
             }
         }
     }
@@ -128,10 +151,45 @@ public final class ReportStateModule {
             return outcome;
         }
         if (write.withdraw()) {
-            transaction.remove(REPORTS, key(write.report()));
+            remove(transaction, write.report());
         } else {
-            transaction.put(REPORTS, new StoredReport(write.report(), transaction.index()));
+            put(transaction, write.report());
         }
         return outcome;
+    }
+
+    private static void put(Transaction transaction, ConfigReport report) {
+        ConfigReport last = find(transaction, report);
+        transaction.put(REPORTS, new StoredReport(report, transaction.index(), history(transaction, report)));
+        // The canary has restarted or fallen back, so its health no longer says anything about the candidate.
+        if (last != null
+                && confirmsCandidate(transaction, last)
+                && !last.candidate().equals(report.candidate())) {
+            Candidates.endIf(
+                    transaction,
+                    Candidate.CANARY_LEFT,
+                    candidate -> candidate.id().equals(last.candidate()));
+        }
+    }
+
+    private static void remove(Transaction transaction, ConfigReport report) {
+        transaction.remove(REPORTS, key(report));
+        Candidates.endIf(
+                transaction,
+                Candidate.CANARY_LEFT,
+                candidate -> candidate.changesUnder(Bytes.of(report.prefix()))
+                        && Candidates.hasCanary(candidate, new Canary(report.node(), report.serviceId())));
+    }
+
+    /** Returns null while a server of release 0.6 may apply the same command, because the rows must be equal. */
+    private static @Nullable ReportHistory history(StateReader state, ConfigReport report) {
+        if (!UsedFeatures.contains(state, Feature.CANARIES)) {
+            return null;
+        }
+        StoredReport last = state.table(REPORTS).rows().get(key(report));
+        ReportHistory before = last == null
+                ? ReportHistory.NONE
+                : Objects.requireNonNullElse(last.history(), ReportHistory.NONE.after(last.report()));
+        return before.after(report);
     }
 }

@@ -3,6 +3,7 @@ package dev.praetor.state.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.build.SeedSource;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.report.ReportWrite;
@@ -15,16 +16,19 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
 import dev.praetor.state.command.Command;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.interest.InterestIndex;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.snapshot.InternalSnapshot;
+import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Change;
 import dev.praetor.state.table.Names;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -215,5 +219,22 @@ final class ReportStateTest {
         assertThat(query.run(loaded)).isEqualTo(query.run(machine.snapshot()));
         assertThat(query.run(loaded).value()).extracting(InstanceReport::health).containsExactly("warning");
         assertThat(ReportStateModule.rejectingInstances(loaded)).hasSize(1);
+    }
+
+    /** Servers of both releases apply the same log, and must store the same bytes. */
+    @Test
+    void rowsAreThoseOfRelease06UntilCanariesAreInUse() throws IOException {
+        machine.register("n1", Machine.service("web-1", "web").build());
+        long first = machine.index();
+        report("n1", "web-1", "shop/", "rejected");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        InternalSnapshot.write(machine.snapshot(), out);
+        assertThat(out.toString(StandardCharsets.ISO_8859_1))
+                .contains("Reason")
+                .doesNotContain("History", "Candidate", "candidates");
+
+        machine.apply(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.CANARIES));
+        report("n1", "web-1", "shop/", "rejected");
+        assertThat(all()).extracting(InstanceReport::rejectedSince).containsExactly(first);
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.agent.http;
 
 import dev.praetor.base.memory.MemoryLimitException;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.text.Excerpt;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
@@ -57,5 +58,12 @@ public final class StatusMapping {
             case STORE_FULL -> 507;
             default -> code.isDenial() ? 403 : 500;
         };
+    }
+
+    /** For requests that clients keep sending while their feature is off, which must not fill the log with errors. */
+    public static Reply<Response> quietIfUnsupported(Throwable cause) {
+        boolean unsupported = ErrorCode.of(cause) == ErrorCode.FEATURE_UNAVAILABLE
+                || (cause instanceof HttpError error && error.status() == 501);
+        return unsupported ? Reply.of(response(cause)) : Reply.failed(cause);
     }
 }

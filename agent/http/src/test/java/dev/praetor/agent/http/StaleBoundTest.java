@@ -124,7 +124,8 @@ class StaleBoundTest {
                 routes,
                 api,
                 new AclGuard(LocalPermissions.OFF, _ -> "", "here"),
-                new EventStreams(api, timers, Runnable::run));
+                new EventStreams(api, timers, Runnable::run),
+                _ -> "here");
         try (HttpServer server = new HttpServer(routes, settings);
                 HttpClient client = HttpClient.newHttpClient()) {
             int port = server.bind(new InetSocketAddress("127.0.0.1", 0)).getPort();

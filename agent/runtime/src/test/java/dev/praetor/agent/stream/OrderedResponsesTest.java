@@ -22,6 +22,7 @@ final class OrderedResponsesTest {
             "PreparedQuery.Execute",
             "PreparedQuery.ExecuteRemote",
             // These contain no nodes, instances, checks or keys.
+            "Candidate.List",
             "Catalog.VirtualIPForService",
             "ConfigEntry.ResolveServiceConfig",
             "ConfigReport.List",

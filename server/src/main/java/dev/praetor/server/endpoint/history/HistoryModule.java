@@ -1,7 +1,9 @@
 package dev.praetor.server.endpoint.history;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.history.EraseRequest;
+import dev.praetor.protocol.CandidateMethods;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.endpoint.Responses;
@@ -82,6 +84,10 @@ public final class HistoryModule implements ServerModule {
                 new Sync(reads, context.proposals(), context.settings().acl().keyList());
         registry.method(KvMethods.SYNC, sync);
         registry.method(KvMethods.CHECK_SYNC, sync::check);
+        CanarySync canarySync = new CanarySync(sync, context.clock());
+        Runnable canariesEnabled = () -> context.requireEnabled(Feature.CANARIES, Feature.CANARIES);
+        registry.method(CandidateMethods.START, canariesEnabled, canarySync::start);
+        registry.method(CandidateMethods.STORE, canariesEnabled, canarySync);
         registry.method(
                 HistoryMethods.ERASE,
                 (request, permissions) -> context.proposals()

@@ -9,6 +9,7 @@ import dev.praetor.server.dispatch.TicketedWrite;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.precondition.Precondition;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +24,19 @@ record Sync(JournalReads reads, Proposals proposals, boolean keyList) implements
 
     @Override
     public Reply<RpcResponse<Boolean>> call(SyncRequest request, Permissions permissions) {
+        return execute(request, permissions, Sync::apply);
+    }
+
+    /** Plans a sync, and passes the plan to an action while no other write can change the prefix or its candidate. */
+    <R> Reply<R> execute(
+            SyncRequest request, Permissions permissions, BiFunction<Proposals, WritePlan, Reply<R>> action) {
         return WritePlan.execute(
                 reads,
                 proposals.by(permissions, Author.SYNC, request.message()),
                 request,
                 view -> new KeySync(view, request, permissions, keyList).plan(),
                 _ -> Precondition.onKeys(KeySync.selection(request)),
-                Sync::apply);
+                action);
     }
 
     /** Fails as {@link #call} would in the current state, but writes nothing and delays no other write. */
@@ -42,7 +49,7 @@ record Sync(JournalReads reads, Proposals proposals, boolean keyList) implements
                 });
     }
 
-    private static Reply<RpcResponse<Boolean>> apply(Proposals proposals, WritePlan plan) {
+    static Reply<RpcResponse<Boolean>> apply(Proposals proposals, WritePlan plan) {
         Command command = plan.command();
         return command == null
                 ? Reply.of(RpcResponse.written(false, plan.index()))

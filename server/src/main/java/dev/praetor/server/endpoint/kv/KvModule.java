@@ -20,6 +20,7 @@ public final class KvModule implements ServerModule {
     private final DeletionMark deletions = new DeletionMark();
     private final LockDelays lockDelays;
     private volatile @Nullable KeyExpirer expirer;
+    private volatile @Nullable FollowerReads followers;
 
     public KvModule(LockDelays lockDelays) {
         this.lockDelays = lockDelays;
@@ -44,6 +45,15 @@ public final class KvModule implements ServerModule {
                     }
                 },
                 _ -> {});
+        listeners.add(
+                "follower_reads",
+                (_, changes) -> {
+                    FollowerReads current = followers;
+                    if (current != null) {
+                        current.committed(changes);
+                    }
+                },
+                _ -> {});
     }
 
     @Override
@@ -57,7 +67,8 @@ public final class KvModule implements ServerModule {
         registry.method(KvMethods.GET, new KvsGet(consensus, watches));
         registry.method(KvMethods.SET_EXPIRING, new KvsSetExpiring(proposals, context.clock()));
         registry.method(KvMethods.PAGE, new KvsPage(consensus, watches, keyList));
-        registry.method(KvMethods.LIST, new KvsList(consensus, watches, keyList));
+        followers = new FollowerReads(context, new KvsList(consensus, watches, keyList));
+        registry.method(KvMethods.LIST, followers::list);
         registry.method(KvMethods.LIST_KEYS, new KvsListKeys(consensus, watches, keyList));
         expirer = registry.leaderTask(
                 "key_expirer",

@@ -36,7 +36,7 @@ public record KvsGet(Consensus consensus, Watches watches) implements ServiceMet
                 ? response
                 : new RpcResponse<>(
                         new IndexedDirEntries(
-                                entries, response.value().meta(), Instant.ofEpochMilli(deadline.millis())),
+                                entries, response.value().meta(), Instant.ofEpochMilli(deadline.millis()), ""),
                         response.encodings());
     }
 }

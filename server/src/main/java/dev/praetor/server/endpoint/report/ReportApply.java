@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.report;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.ReportWrite;
 import dev.praetor.protocol.RpcException;
@@ -16,9 +17,11 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.report.ReportStateModule;
+import java.util.function.BooleanSupplier;
 
 /** Stores or withdraws a report. Only a report that says something new enters the log. */
-record ReportApply(Proposals proposals, Consensus consensus) implements ServiceMethod<ReportWrite, String> {
+record ReportApply(Proposals proposals, Consensus consensus, BooleanSupplier canariesEnabled)
+        implements ServiceMethod<ReportWrite, String> {
 
     @Override
     public Reply<RpcResponse<String>> call(ReportWrite request, Permissions permissions) {
@@ -35,6 +38,7 @@ record ReportApply(Proposals proposals, Consensus consensus) implements ServiceM
 
     private Reply<String> write(ReportWrite request, Permissions permissions) {
         StateSnapshot state = proposals.state();
+        boolean canaries = canariesEnabled.getAsBoolean();
         ConfigReport report = request.withdraw()
                 ? new ConfigReport(
                         request.report().node(),
@@ -43,7 +47,9 @@ record ReportApply(Proposals proposals, Consensus consensus) implements ServiceM
                         0,
                         "",
                         "")
-                : request.report().withShortReason();
+                : request.report()
+                        .withShortReason()
+                        .withCandidate(canaries ? request.report().candidate() : "");
         ReportWrite write = new ReportWrite("", report, request.withdraw(), Responses.NO_TOKEN);
         // Such a report would cover changes that the instance has never seen.
         if (isAhead(report, state)) {
@@ -55,7 +61,10 @@ record ReportApply(Proposals proposals, Consensus consensus) implements ServiceM
         }
         return proposals
                 .proposeToCatalog(
-                        new Command(ReportStateModule.REPORT_CONFIG, write),
+                        new Command(
+                                ReportStateModule.REPORT_CONFIG,
+                                write,
+                                canaries ? Feature.CANARIES : Feature.CONFIG_REPORTS),
                         permissions,
                         current -> authorize(report, permissions, current))
                 .map(entry -> String.valueOf(entry.result()));
@@ -77,6 +86,8 @@ record ReportApply(Proposals proposals, Consensus consensus) implements ServiceM
         ConfigReport stored = ReportStateModule.find(state, report);
         return stored != null
                 && stored.status().equals(report.status())
+                && stored.candidate().equals(report.candidate())
+                && !ReportStateModule.confirmsCandidate(state, report)
                 && stored.reason().equals(report.reason())
                 && !KeyReads.isKnownToDiffer(
                         state, Bytes.of(report.prefix()), Math.min(stored.index(), report.index()));

@@ -1,11 +1,8 @@
 package dev.praetor.server.endpoint.report;
 
-import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.feature.Feature;
-import dev.praetor.model.feature.FeatureErrors;
 import dev.praetor.model.report.IndexedReports;
 import dev.praetor.protocol.ConfigReportMethods;
-import dev.praetor.protocol.RpcException;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
@@ -18,8 +15,13 @@ public final class ReportModule implements ServerModule {
 
     @Override
     public void register(ModuleRegistry registry, ServerContext context) {
-        Runnable enabled = () -> requireEnabled(context);
-        registry.method(ConfigReportMethods.APPLY, enabled, new ReportApply(context.proposals(), context.consensus()));
+        // Applications report without being told to, so a report must not be what ends the chance to downgrade.
+        // Receipts came with the same release, and are in use once the operator has given up that chance.
+        Runnable enabled = () -> context.requireEnabled(Feature.CONFIG_REPORTS, Feature.RECEIPTS);
+        registry.method(
+                ConfigReportMethods.APPLY,
+                enabled,
+                new ReportApply(context.proposals(), context.consensus(), () -> context.isEnabled(Feature.CANARIES)));
         registry.method(ConfigReportMethods.LIST, enabled, (request, permissions) -> {
             ListReports query = new ListReports(
                     request.prefix(), request.isKey(), request.node(), request.serviceId(), request.onlyRejected());
@@ -35,20 +37,5 @@ public final class ReportModule implements ServerModule {
                                             redacted ? AclFilters.REDACTED_CONFIG_REPORTS : AclFilters.CONFIG_REPORTS),
                             request.options());
         });
-    }
-
-    /**
-     * Applications report without being told to, so a report must not be what ends the chance to downgrade. Receipts
-     * came with the same release, and are in use once the operator has given up that chance. A server without a data
-     * directory has nothing to downgrade.
-     */
-    private static void requireEnabled(ServerContext context) {
-        if (context.settings().dataDirectory() != null && !context.features().isOpen(Feature.RECEIPTS)) {
-            throw new RpcException(
-                    ErrorCode.FEATURE_UNAVAILABLE,
-                    FeatureErrors.unavailable(
-                            Feature.CONFIG_REPORTS,
-                            "prevents a downgrade, so it is off until you run \"praetor operator finish-upgrade\""));
-        }
     }
 }

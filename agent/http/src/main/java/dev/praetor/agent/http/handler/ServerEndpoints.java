@@ -23,13 +23,16 @@ import dev.praetor.agent.http.handler.removal.RemoveEndpoint;
 import dev.praetor.agent.http.handler.session.SessionEndpoints;
 import dev.praetor.agent.http.handler.status.StatusEndpoints;
 import dev.praetor.agent.http.handler.txn.TransactionEndpoint;
+import java.util.function.UnaryOperator;
 
 /** Registers all endpoints that are forwarded to the servers. */
 public final class ServerEndpoints {
     private ServerEndpoints() {}
 
-    public static void register(Routes routes, Api api, AclGuard guard, EventStreams streams) {
-        KvEndpoint.register(routes, api, streams);
+    /** Adds the routes. {@code nodeOfInstance} returns the node of a service ID that this agent registers. */
+    public static void register(
+            Routes routes, Api api, AclGuard guard, EventStreams streams, UnaryOperator<String> nodeOfInstance) {
+        KvEndpoint.register(routes, api, streams, nodeOfInstance);
         KvCheck.register(routes, api, guard);
         SessionEndpoints.register(routes, api);
         QueryEndpoints.register(routes, api);

@@ -68,7 +68,8 @@ class EndpointParametersTest {
                 routes,
                 api,
                 new AclGuard(LocalPermissions.OFF, _ -> "", "here"),
-                new EventStreams(api, new ManualTimers(new ManualClock()), Runnable::run));
+                new EventStreams(api, new ManualTimers(new ManualClock()), Runnable::run),
+                _ -> "here");
         server = new HttpServer(routes, settings);
         address = server.bind(new InetSocketAddress("127.0.0.1", 0));
     }

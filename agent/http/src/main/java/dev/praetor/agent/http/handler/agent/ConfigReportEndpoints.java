@@ -18,8 +18,6 @@ import dev.praetor.agent.http.StatusMapping;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.text.Excerpt;
-import dev.praetor.model.agentless.Agentless;
-import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.ConfigReportCodec;
 import dev.praetor.model.report.InstanceReport;
@@ -74,7 +72,7 @@ record ConfigReportEndpoints(LocalApi local) {
                 .map(found -> Response.json(JsonLists.encode(
                                 Objects.requireNonNullElse(found.reports(), List.of()), InstanceReportCodec.INSTANCE))
                         .with(QueryMetaHeaders.headers(found.meta())))
-                .otherwise(ConfigReportEndpoints::quietIfUnsupported);
+                .otherwise(StatusMapping::quietIfUnsupported);
     }
 
     private Reply<Response> put(Request request) {
@@ -100,7 +98,7 @@ record ConfigReportEndpoints(LocalApi local) {
         if (isRemote && report.node().isEmpty()) {
             throw new HttpError(400, "A report for another datacenter must name the instance's node");
         }
-        ConfigReport located = report.node().isEmpty() ? report.onNode(nodeOf(report.serviceId())) : report;
+        ConfigReport located = report.node().isEmpty() ? report.onNode(local.nodeOf(report.serviceId())) : report;
         ReportWrite write = new ReportWrite(datacenter, located, withdraw, new WriteRequest(common.token(request)));
         String violation = write.violation();
         if (violation != null) {
@@ -115,13 +113,7 @@ record ConfigReportEndpoints(LocalApi local) {
                                 && local.hasService(report.serviceId())
                         ? writeAfterSync(request, write)
                         : Reply.of(response(outcome, located)))
-                .otherwise(ConfigReportEndpoints::quietIfUnsupported);
-    }
-
-    private String nodeOf(String serviceId) {
-        return local.cluster().isEnabled() && !local.hasService(serviceId)
-                ? Agentless.NODE
-                : local.node().name();
+                .otherwise(StatusMapping::quietIfUnsupported);
     }
 
     /** An agent accepts a registration while it cannot reach the servers, so the catalog may not have it yet. */
@@ -174,12 +166,5 @@ record ConfigReportEndpoints(LocalApi local) {
                                 + ": pass the X-Consul-Index header of the response that had the keys");
             default -> Responses.of(outcome.equals(ReportWrite.WRITTEN));
         };
-    }
-
-    /** Applications keep reporting to a cluster that has reports turned off, which must not fill the log with errors. */
-    private static Reply<Response> quietIfUnsupported(Throwable cause) {
-        boolean unsupported = ErrorCode.of(cause) == ErrorCode.FEATURE_UNAVAILABLE
-                || (cause instanceof HttpError error && error.status() == 501);
-        return unsupported ? Reply.of(StatusMapping.response(cause)) : Reply.failed(cause);
     }
 }

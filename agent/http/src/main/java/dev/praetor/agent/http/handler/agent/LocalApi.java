@@ -14,6 +14,7 @@ import dev.praetor.agent.local.Registrar;
 import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.agentless.OwnedInstances;
 import dev.praetor.model.agentless.OwnedInstancesCodec;
 import dev.praetor.model.request.WriteRequest;
@@ -89,6 +90,11 @@ public record LocalApi(
                                 request,
                                 permissions -> Reply.by(cluster.executor(), () -> response.apply(owned, permissions)))
                         .map(built -> owned.instancesOrEmpty().isEmpty() ? built : ClusterApi.owned(built)));
+    }
+
+    /** Returns the node of an instance that is registered through this agent, or that will be. */
+    public String nodeOf(String serviceId) {
+        return cluster.isEnabled() && !hasService(serviceId) ? Agentless.NODE : node.name();
     }
 
     boolean hasService(String id) {

@@ -15,6 +15,7 @@ import dev.praetor.agent.http.Responses;
 import dev.praetor.agent.http.events.EventStreams;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.follow.FollowTarget;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.DirEntryCodec;
@@ -27,16 +28,18 @@ import dev.praetor.model.request.KeyRequest;
 import dev.praetor.model.request.Paging;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.Codecs;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /v1/kv/<key>}: one key, a prefix ({@code recurse}) or key names ({@code keys}) (http-api.md row 84). */
-record KvGet(Api api, EventStreams streams) implements Handler {
+record KvGet(Api api, EventStreams streams, UnaryOperator<String> nodeOfInstance) implements Handler {
     private static final byte[] NO_BYTES = {};
     private static final List<Response.Header> RAW_HEADERS = List.of(
             new Response.Header("Content-Security-Policy", "sandbox"),
@@ -70,7 +73,7 @@ record KvGet(Api api, EventStreams streams) implements Handler {
         if (recurse) {
             Paging paging = Pages.parse(parameters);
             return paging.equals(Paging.NONE)
-                    ? api.call(KvMethods.LIST, call, request).map(KvGet::entries)
+                    ? list(request, call)
                     : page(request, new KeyPageRequest(call.datacenter(), key, false, Bytes.EMPTY, paging, options));
         }
         boolean raw = parameters.has("raw");
@@ -78,6 +81,38 @@ record KvGet(Api api, EventStreams streams) implements Handler {
                 .map(response -> withDeadline(
                         raw ? raw(response) : entries(response),
                         response.value().expires()));
+    }
+
+    private Reply<Response> list(Request request, KeyRequest call) {
+        String serviceId = request.parameters().text("service-id");
+        String node = serviceId.isEmpty() ? "" : nodeOf(serviceId, request, call.datacenter());
+        return node.isEmpty()
+                ? api.call(KvMethods.LIST, call, request).map(KvGet::entries)
+                : follow(request, new KeyRequest(call.datacenter(), call.key(), call.options(), node, serviceId));
+    }
+
+    private String nodeOf(String serviceId, Request request, String datacenter) {
+        String named = request.parameters().text("node");
+        boolean isLocal = datacenter.isEmpty() || datacenter.equals(api.datacenter());
+        return named.isEmpty() && isLocal ? nodeOfInstance.apply(serviceId) : named;
+    }
+
+    /** Only the leader may serve a candidate, because an isolated server would never see it end. */
+    private Reply<Response> follow(Request request, KeyRequest call) {
+        return api.call(KvMethods.LIST, call, request).then(response -> {
+            String candidate = response.value().candidate();
+            if (call.options().allowStale() && Candidate.isId(candidate)) {
+                QueryOptions ofLeader = QueryOptionsBuilder.from(call.options())
+                        .allowStale(false)
+                        .minQueryIndex(0)
+                        .build();
+                return follow(
+                        request,
+                        new KeyRequest(call.datacenter(), call.key(), ofLeader, call.node(), call.serviceId()));
+            }
+            Response entries = entries(response);
+            return Reply.of(candidate.isEmpty() ? entries : entries.with(Candidate.HEADER, candidate));
+        });
     }
 
     private static Response withDeadline(Response response, @Nullable Instant deadline) {

@@ -26,6 +26,7 @@ public final class PraetorEndpoints {
     public static void register(Routes routes, Api api) {
         PraetorCalls calls = new PraetorCalls(api);
         SyncEndpoint.register(routes, api);
+        new CandidateEndpoints(api).register(routes);
         routes.get("/v1/praetor/openapi.json", "Describe the HTTP API in OpenAPI 3.1")
                 .returns(Map.class)
                 .onWorker()

@@ -4,6 +4,7 @@ import static dev.praetor.agent.http.Endpoint.DATACENTER;
 
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
+import dev.praetor.agent.http.Endpoint;
 import dev.praetor.agent.http.Handler;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.JsonBody;
@@ -23,9 +24,11 @@ import dev.praetor.model.kv.SyncRequest;
 import dev.praetor.model.kv.SyncResponse;
 import dev.praetor.model.kv.SyncResponseCodec;
 import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
+import dev.praetor.protocol.RpcResponse;
 
 /** {@code PUT /v1/praetor/sync}: writes and deletes keys under a prefix atomically. Also its dry run. */
 record SyncEndpoint(Api api, Method<SyncRequest, Boolean> method) implements Handler {
@@ -40,18 +43,30 @@ record SyncEndpoint(Api api, Method<SyncRequest, Boolean> method) implements Han
 
     private static void register(
             Routes routes, Api api, Method<SyncRequest, Boolean> method, String path, String summary) {
-        routes.put(path, summary)
-                .requiredQuery("prefix=PREFIX")
-                .query(DATACENTER, "cas=INDEX own-keys reject-ttl message=TEXT")
+        route(routes, path, summary)
                 .body(SyncChanges.class)
                 .returns(SyncResponse.class)
-                .bodyLimit(MAX_BODY_BYTES)
-                .onWorker()
                 .handler(new SyncEndpoint(api, method));
+    }
+
+    /** Declares a route that takes a sync's parameters. */
+    static Endpoint.Builder route(Routes routes, String path, String summary) {
+        return routes.put(path, summary)
+                .requiredQuery("prefix=PREFIX")
+                .query(DATACENTER, "cas=INDEX own-keys reject-ttl message=TEXT")
+                .bodyLimit(MAX_BODY_BYTES)
+                .onWorker();
     }
 
     @Override
     public Reply<Response> handle(Request request) {
+        SyncRequest sync = parse(api, request, body(request, SyncChangesCodec.INSTANCE));
+        return api.praetorRouter()
+                .call(method, sync, api.parameters().caller(request))
+                .map(SyncEndpoint::response);
+    }
+
+    static SyncRequest parse(Api api, Request request, SyncChanges changes) {
         CommonParameters common = api.parameters();
         common.rejectEnterprise(request);
         Parameters parameters = request.parameters();
@@ -59,32 +74,37 @@ record SyncEndpoint(Api api, Method<SyncRequest, Boolean> method) implements Han
         if (prefix == null) {
             throw new HttpError(400, "Missing prefix: pass the prefix of the keys, or an empty one for all keys");
         }
-        SyncRequest sync = new SyncRequest(
+        checkValues(api, changes);
+        return new SyncRequest(
                 common.datacenter(request),
                 Bytes.wrap(prefix),
-                changes(request),
+                changes,
                 parameters.has("cas"),
                 HistoryParameters.cas(parameters),
                 parameters.has("own-keys"),
                 parameters.has("reject-ttl"),
                 parameters.text("message"),
                 WriteRequest.reportingIndex(common.token(request)));
-        return api.praetorRouter()
-                .call(method, sync, common.caller(request))
-                .map(written -> Responses.withIndex(
-                        Response.json(JsonWriter.encode(
-                                new SyncResponse(written.writeIndex(), written.value()), SyncResponseCodec.INSTANCE)),
-                        written));
     }
 
-    private SyncChanges changes(Request request) {
+    static Response response(RpcResponse<Boolean> written) {
+        return Responses.withIndex(
+                Response.json(JsonWriter.encode(
+                        new SyncResponse(written.writeIndex(), written.value()), SyncResponseCodec.INSTANCE)),
+                written);
+    }
+
+    static <T> T body(Request request, Codec<T> codec) {
         if (request.bodyLength() > MAX_BODY_BYTES) {
             throw new HttpError(
                     413,
                     "The request body exceeds the limit of " + MAX_BODY_BYTES + " bytes. A sync can change "
                             + BatchLimits.TEXT);
         }
-        SyncChanges changes = JsonBody.strict(request, SyncChangesCodec.INSTANCE, JsonBody.DECODE_FAILED);
+        return JsonBody.strict(request, codec, JsonBody.DECODE_FAILED);
+    }
+
+    private static void checkValues(Api api, SyncChanges changes) {
         long limit = api.settings().kvMaxValueSize();
         for (SyncEntry entry : changes.setOrEmpty()) {
             Bytes value = entry.value();
@@ -95,6 +115,5 @@ record SyncEndpoint(Api api, Method<SyncRequest, Boolean> method) implements Han
                                 + " bytes, and the limit is " + limit + " (limits.kv_max_value_size)");
             }
         }
-        return changes;
     }
 }

@@ -1,0 +1,15 @@
+package dev.praetor.model.candidate;
+
+import dev.praetor.model.request.AddressedWrite;
+import dev.praetor.model.request.WriteRequest;
+import dev.praetor.model.wire.GoStruct;
+import dev.praetor.model.wire.Inline;
+import dev.praetor.model.wire.Key;
+
+/** Renews a candidate, or cancels it. */
+@GoStruct("CandidateUpdate")
+public record CandidateUpdate(
+        String datacenter,
+        @Key("ID") String id,
+        boolean cancel,
+        @Inline WriteRequest writeRequest) implements AddressedWrite {}
