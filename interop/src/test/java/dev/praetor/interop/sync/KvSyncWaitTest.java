@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.DefaultDenyAgents;
-import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram.Result;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -186,25 +184,13 @@ final class KvSyncWaitTest {
     void saysWhatAnInterruptedWaitLeavesBehind(@TempDir Path scratch) throws IOException, InterruptedException {
         follow("shop-1");
         Path output = scratch.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder(
-                        Executable.path(),
-                        "kv",
-                        "sync",
-                        "-yes",
-                        "-wait=10m",
-                        "-rollback",
-                        "-format=json",
-                        shop.directory().toString(),
-                        shop.prefix())
-                .redirectOutput(output.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().putAll(Map.of("CONSUL_HTTP_ADDR", shop.address(), "CONSUL_HTTP_TOKEN", shop.token()));
-        Process command = builder.start();
+        Process command = shop.start(output, "-wait=10m", "-rollback");
         try {
             // Only the wait sends the index parameter, and its first query returns at once.
             await().until(() -> agent.log()
                     .lines()
-                    .anyMatch(line -> line.contains("config-reports?index=") && line.contains("prefix=" + node())));
+                    .anyMatch(line ->
+                            line.matches(".*config-reports\\?\\S*index=.*") && line.contains("prefix=" + node())));
             command.destroy();
             assertThat(command.waitFor()).isEqualTo(143);
         } finally {
@@ -340,5 +326,16 @@ final class KvSyncWaitTest {
         assertThat(shop.run("kv", "status", shop.prefix()).output()).contains("rejected: cannot use ***");
         assertThat(shop.run("kv", "status", "-unmasked", shop.prefix()).output())
                 .contains("cannot use hunter2");
+    }
+
+    @Test
+    void retriesARollbackAndRecognizesItsOwnWrite() throws IOException {
+        follow("shop-1");
+        try (LossyProxy proxy = new LossyProxy(shop, "message=Undo")) {
+            Result result = proxy.fixture().sync("-yes", "-prune", "-wait=100ms", "-rollback");
+            assertThat(result.output()).contains("Rolled back at index " + shop.index());
+            assertThat(proxy.attempts()).isEqualTo(3);
+        }
+        assertThat(shop.value("pool")).isEqualTo("20");
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.interop.agent.DefaultDenyAgents;
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram.Result;
 import dev.praetor.interop.agent.TestAgent;
 import dev.praetor.interop.doctor.Doctor;
@@ -65,6 +66,18 @@ record SyncFixture(TestAgent agent, String address, String token, Path directory
                 arguments,
                 result.status(),
                 result.output().replace(directory.toString(), "D").replace(prefix, "P/"));
+    }
+
+    /** Starts {@code kv sync -yes -format=json} as a process, which writes the JSON object to a file. */
+    Process start(Path output, String... flags) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Executable.path(), "kv", "sync", "-yes", "-format=json"));
+        command.addAll(List.of(flags));
+        command.addAll(List.of(directory.toString(), prefix));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectOutput(output.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().putAll(Map.of("CONSUL_HTTP_ADDR", address, "CONSUL_HTTP_TOKEN", token));
+        return builder.start();
     }
 
     /** Runs a sync that must fail without changing a key, and returns its output. */

@@ -45,6 +45,7 @@ final class Blame {
             }
             // A pending rejection may concern a value that had already been corrected.
             earlier += rejections(witness, rejection.prefix())
+                    .filter(old -> !old.isOnCandidate())
                     .filter(old -> !old.pending() || old.reason().equals(rejection.reason()))
                     .count();
         }

@@ -16,6 +16,10 @@ record Follower(Id id, List<InstanceReport> reports) {
 
     record Id(String node, String serviceId) {
         static final Id HIDDEN = new Id("", "");
+
+        static Id of(InstanceReport report) {
+            return new Id(report.node(), report.serviceId());
+        }
     }
 
     /** Groups the selected reports by instance, in their order. */
@@ -23,14 +27,17 @@ record Follower(Id id, List<InstanceReport> reports) {
         Map<Id, Follower> followers = new LinkedHashMap<>();
         reports.stream()
                 .filter(selected)
-                .collect(Collectors.groupingBy(
-                        report -> new Id(report.node(), report.serviceId()), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(Id::of, LinkedHashMap::new, Collectors.toList()))
                 .forEach((id, own) -> followers.put(id, new Follower(id, own)));
         return followers;
     }
 
     String service() {
         return reports.getFirst().serviceName();
+    }
+
+    boolean any(Predicate<InstanceReport> condition) {
+        return reports.stream().anyMatch(condition);
     }
 
     boolean isHidden() {

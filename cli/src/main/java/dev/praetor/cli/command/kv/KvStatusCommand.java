@@ -6,12 +6,14 @@ import dev.praetor.cli.client.AclFiltering.Listing;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
+import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.Command;
 import dev.praetor.cli.command.ReportFormat;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
 import dev.praetor.model.report.InstanceReportCodec;
@@ -50,16 +52,25 @@ public final class KvStatusCommand implements Command {
             }
             List<InstanceReport> reports = response.decode(Codecs.list(InstanceReportCodec.INSTANCE));
             boolean isEmpty = reports.isEmpty();
-            MaskedReasons masked = new MaskedReasons(client, path -> requests.read(path, terminal), List.of());
+            Function<String, Target> target = path -> requests.read(path, terminal);
+            List<Candidate> candidates = active(new Candidates(client, target), prefix);
+            MaskedReasons masked = new MaskedReasons(client, target, List.of(), "");
             Function<InstanceReport, String> reasons = unmasked.get() ? InstanceReport::reason : masked::of;
             List<Object> json = new ArrayList<>();
             for (Map<String, @Nullable Object> row : response.objects()) {
                 Map<String, @Nullable Object> fields = new LinkedHashMap<>(row);
-                fields.put("Reason", reasons.apply(reports.get(json.size())));
+                InstanceReport report = reports.get(json.size());
+                fields.put("Reason", reasons.apply(report));
+                candidates.stream()
+                        .filter(candidate -> isCanary(report, candidate))
+                        .forEach(candidate -> fields.put("CanaryOf", candidate.id()));
                 json.add(fields);
             }
             if (!format.printJson(json, terminal) && !isEmpty) {
                 terminal.out().println(ReportText.table(reports, reasons));
+            }
+            if (!format.isJson()) {
+                candidates.forEach(candidate -> terminal.out().println("\n" + ReportText.describe(candidate)));
             }
             if (!AclFiltering.of(client, response).report(Listing.CONFIG_REPORTS, terminal)
                     && isEmpty
@@ -76,6 +87,23 @@ public final class KvStatusCommand implements Command {
         }
     }
 
+    private static List<Candidate> active(Candidates candidates, String prefix) throws ClientException {
+        try {
+            return candidates.list(prefix);
+        } catch (ClientException e) {
+            if (Candidates.isUnsupported(e)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private static boolean isCanary(InstanceReport report, Candidate candidate) {
+        return candidate.canaries().stream()
+                .anyMatch(canary -> canary.node().equalsIgnoreCase(report.node())
+                        && canary.serviceId().equalsIgnoreCase(report.serviceId()));
+    }
+
     @Override
     public String help() {
         return requests.help("""
@@ -83,7 +111,8 @@ public final class KvStatusCommand implements Command {
 
               Lists the service instances that follow a key or prefix, and whether each has
               applied its latest version, rejected it or needs a restart. An instance is
-              pending until it reports on the latest version.
+              pending until it reports on the latest version. While "kv sync -canary" runs,
+              the output also shows its candidate and canaries.
 
                   $ praetor kv status config/shop
 

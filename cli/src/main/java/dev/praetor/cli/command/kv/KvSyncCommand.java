@@ -23,6 +23,8 @@ import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** {@code kv sync}: prints how the keys under a prefix differ from a directory, and applies that with {@code -yes}. */
 public final class KvSyncCommand implements Command {
@@ -64,6 +66,11 @@ public final class KvSyncCommand implements Command {
             "How long to watch health after the last report. The default is 30s or -wait, whichever is shorter.");
     private final Setting<Long> minInstances = flags.integer(
             "min-instances", 0, "Fails unless this many healthy instances accept the values. Requires -wait.");
+    private final Setting<String> canary = flags.string(
+            "canary",
+            "",
+            "Tries the change on this many instances of each service, such as 1 or 10%, and stores it only if they"
+                    + " stay healthy. Requires -wait.");
     private final Setting<Boolean> rollback = flags.bool(
             "rollback", "Undoes the change if it makes -wait fail, unless one of its keys has been written to since.");
     private final Setting<Boolean> diff =
@@ -80,8 +87,8 @@ public final class KvSyncCommand implements Command {
         ConsulClient client = requests.connect(terminal);
         SyncOutput output = new SyncOutput(format, terminal);
         int code;
-        try {
-            code = sync(client, rest.get(0), KeyFiles.prefix(rest.get(1)), output, terminal);
+        try (SignalNotice notice = new SignalNotice(output)) {
+            code = sync(client, rest.get(0), KeyFiles.prefix(rest.get(1)), output, notice, terminal);
         } catch (ClientException e) {
             output.failed(String.valueOf(e.getMessage()));
             code = 1;
@@ -90,9 +97,16 @@ public final class KvSyncCommand implements Command {
         return code;
     }
 
-    private int sync(ConsulClient client, String directory, String prefix, SyncOutput output, Terminal terminal)
+    private int sync(
+            ConsulClient client,
+            String directory,
+            String prefix,
+            SyncOutput output,
+            SignalNotice notice,
+            Terminal terminal)
             throws ClientException {
         checkFlags(prefix);
+        CanaryCount count = canary.isGiven() ? CanaryCount.parse(canary.get()) : null;
         SourceDirectory source = SourceDirectory.scan(directory, exclude.get());
         StoredKeys stored = read(client, prefix, terminal);
         SyncPlanner.Plan plan = new SyncPlanner(
@@ -108,26 +122,42 @@ public final class KvSyncCommand implements Command {
             PruneGuard.check(source, stored, changes);
         }
         SyncWriter writer = new SyncWriter(client, requests, stored, changes, cas.isGiven(), rollback.get());
+        String candidate = count == null ? "" : UUID.randomUUID().toString();
         SyncWait instances = new SyncWait(
                 new ReportWatcher(client, requests, prefix),
+                candidate,
                 changes.isEmpty() ? SyncWait.following(source, prefix, prune.get()) : SyncWait.following(changes),
                 limits(),
-                diff.get() ? InstanceReport::reason : new MaskedReasons(client, requests::inDatacenter, changes)::of,
-                output);
-        if (!execute(writer, instances, output, terminal)) {
+                diff.get()
+                        ? InstanceReport::reason
+                        : new MaskedReasons(client, requests::inDatacenter, changes, candidate)::of,
+                output,
+                notice);
+        CanarySync canaries = count == null || changes.isEmpty()
+                ? null
+                : new CanarySync(count, new Candidates(client, requests::inDatacenter), writer, instances);
+        if (!execute(writer, instances, canaries, terminal)) {
             return 1;
         }
         return detailedExitCode.get() && !changes.isEmpty() ? HAS_CHANGES : 0;
     }
 
-    /** Checks or applies a plan. Returns false if it was rolled back. */
-    private boolean execute(SyncWriter writer, SyncWait instances, SyncOutput output, Terminal terminal)
+    /** Checks or applies a plan. Returns false if it was dropped or rolled back. */
+    private boolean execute(SyncWriter writer, SyncWait instances, @Nullable CanarySync canaries, Terminal terminal)
             throws ClientException {
+        SyncOutput output = instances.output();
         int changes = writer.changes().size();
         @Unsigned long listed = writer.stored().index();
         @Unsigned long since = cas.isGiven() && Long.compareUnsigned(cas.get(), listed) < 0 ? cas.get() : listed;
-        List<InstanceReport> before =
-                wait.isGiven() && changes > 0 ? instances.prepare(yes.get(), terminal) : List.of();
+        if (canaries != null && yes.get()) {
+            return canaries.run(since, message.get(), terminal);
+        }
+        List<InstanceReport> before = List.of();
+        if (canaries != null) {
+            canaries.plan(terminal);
+        } else if (wait.isGiven() && changes > 0) {
+            before = instances.prepare(yes.get(), terminal).reports();
+        }
         // Even without changes, only the servers know whether a key was deleted after -cas.
         boolean needsServers = changes > 0 || since != listed;
         if (!yes.get()) {
@@ -137,10 +167,14 @@ public final class KvSyncCommand implements Command {
             output.notApplied(changes, since);
             return true;
         }
+        instances.notice().announceWrite();
         @Unsigned long written = needsServers ? writer.apply(since, message.get(), terminal) : listed;
+        if (changes > 0 && wait.isGiven()) {
+            return instances.follow(before, writer, written);
+        }
         if (changes > 0) {
             output.applied(changes, written);
-            return !wait.isGiven() || instances.follow(before, writer, written);
+            return true;
         }
         output.notApplied(0, since);
         if (wait.isGiven()) {
@@ -168,6 +202,7 @@ public final class KvSyncCommand implements Command {
             throw new ClientException("-wait must be positive, such as -wait=1m");
         }
         requireWait("rollback", rollback.get());
+        requireWait("canary", canary.isGiven());
         requireWait("observe", observe.isGiven());
         requireWait("min-instances", minInstances.isGiven());
         if (observe.get().isNegative()) {
@@ -226,6 +261,7 @@ public final class KvSyncCommand implements Command {
 
                   $ praetor kv sync -prune config/shop shop/
                   $ praetor kv sync -prune -yes -wait=1m -rollback config/shop shop/
+                  $ praetor kv sync -yes -wait=1m -canary=1 config/shop shop/
 
               The command prints the changed keys without their values, and writes them
               only with -yes. It fails if one of them changes in the meantime.

@@ -2,6 +2,7 @@ package dev.praetor.cli.command.kv;
 
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.format.Table;
+import dev.praetor.model.candidate.Candidate;
 import dev.praetor.model.report.InstanceReport;
 import java.util.List;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ final class ReportText {
                     report.health(),
                     report.prefix().isEmpty() ? "/" : report.prefix(),
                     Long.toUnsignedString(report.index()),
-                    report.pending() ? "pending" : report.status(),
+                    report.pending() ? "pending" : status(report),
                     report.pending() ? lastOutcome(report, reasons.apply(report)) : reasons.apply(report));
         }
         return table.withCells(ReportText::printable)
@@ -39,10 +40,30 @@ final class ReportText {
     }
 
     private static String lastOutcome(InstanceReport report, String reason) {
-        return "earlier version: " + report.status() + (reason.isEmpty() ? "" : ": " + reason);
+        return "earlier version: " + status(report) + (reason.isEmpty() ? "" : ": " + reason);
     }
 
-    private static String printable(String text) {
+    private static String status(InstanceReport report) {
+        return report.status() + (report.isOnCandidate() ? " (candidate)" : "");
+    }
+
+    static String name(Candidate candidate) {
+        return candidate.id() + " on " + GoQuote.quote(candidate.prefix().utf8()) + " since index "
+                + candidate.createIndex()
+                + (candidate.message().isEmpty() ? "" : ", message " + GoQuote.quote(candidate.message()));
+    }
+
+    static String describe(Candidate candidate) {
+        StringBuilder text = new StringBuilder("Candidate " + name(candidate));
+        candidate.keys().forEach(key -> text.append("\n  Key:    ").append(printable(key.utf8())));
+        candidate
+                .canaries()
+                .forEach(canary ->
+                        text.append("\n  Canary: ").append(printable(canary.serviceId() + " on " + canary.node())));
+        return text.toString();
+    }
+
+    static String printable(String text) {
         StringBuilder line = new StringBuilder();
         text.codePoints().forEach(character -> line.appendCodePoint(GoQuote.isPrintable(character) ? character : '?'));
         return line.toString();

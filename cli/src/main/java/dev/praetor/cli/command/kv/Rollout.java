@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An instance that is being replaced often turns critical before it deregisters. One critical instance beside healthy
  * ones therefore has until the end of the observation to leave. A second one fails the change at once.
  *
+ * <p>A canary of another job is <em>borrowed</em>: neither its reports nor its health concern this change. The rollout
+ * waits for its return, and fails without blaming the change if that takes too long.
+ *
  * <p>Pure; not thread-safe.
  */
 final class Rollout implements Judgment {
@@ -66,12 +69,14 @@ final class Rollout implements Judgment {
 
     private final Predicate<InstanceReport> selected;
     private final Predicate<InstanceReport> hasSeen;
+    private final Predicate<InstanceReport> isForeign;
     private final Limits limits;
     private final Blame blame;
     private final List<Follower> healthyBefore;
     private final Set<Follower.Id> seenHealthy = new HashSet<>();
     private final Set<Follower.Id> turnedCritical = new HashSet<>();
     private final Map<Follower.Id, Verdict> verdicts = new LinkedHashMap<>();
+    private Set<Follower.Id> borrowed = Set.of();
     private Phase phase = Phase.WAITING;
     private Duration phaseEnd;
     private Duration now = Duration.ZERO;
@@ -83,12 +88,15 @@ final class Rollout implements Judgment {
      * @param before the reports from before the write
      * @param selected the reports to judge
      * @param hasSeen whether a report concerns a version with the change in it
+     * @param isForeign whether a report concerns another job's candidate
      */
     Rollout(
             List<InstanceReport> before,
             Predicate<InstanceReport> selected,
             Predicate<InstanceReport> hasSeen,
+            Predicate<InstanceReport> isForeign,
             Limits limits) {
+        this.isForeign = isForeign;
         this.selected = selected;
         this.hasSeen = hasSeen;
         this.limits = limits;
@@ -118,9 +126,16 @@ final class Rollout implements Judgment {
         }
         unreadable = false;
         Map<Follower.Id, Follower> current = Follower.group(reports, selected);
+        borrowed = reports.stream()
+                .filter(isForeign)
+                .map(Follower.Id::of)
+                .filter(current::containsKey)
+                .collect(Collectors.toSet());
+        current.keySet().removeAll(borrowed);
         seenHealthy.retainAll(current.keySet());
         turnedCritical.retainAll(current.keySet());
         verdicts.replaceAll((id, verdict) -> verdict.isAccepted() ? verdict : Verdict.of(id, Verdict.LEFT, ""));
+        borrowed.forEach(id -> verdicts.put(id, Verdict.of(id, Verdict.PENDING, "")));
         current.values().forEach(this::judge);
         if (!isDecided()) {
             advance(current.values());
@@ -162,6 +177,7 @@ final class Rollout implements Judgment {
     private void advance(Collection<Follower> current) {
         Failure shortage = shortage(healthy(current));
         boolean complete = shortage == null
+                && borrowed.isEmpty()
                 && current.stream()
                         .allMatch(follower -> follower.outstanding(hasSeen).isEmpty());
         boolean overdue = hasReached(limits.reports());
@@ -186,6 +202,11 @@ final class Rollout implements Judgment {
         }
     }
 
+    /** Keeps a rollout in its current phase until at least this time. */
+    void postpone(Duration end) {
+        phaseEnd = Collections.max(List.of(phaseEnd, end));
+    }
+
     private void enter(Phase next, Duration end) {
         phase = next;
         phaseEnd = end;
@@ -208,7 +229,8 @@ final class Rollout implements Judgment {
     }
 
     private void conclude(Collection<Follower> current, @Nullable Failure shortage) {
-        decide(shortage);
+        decide(borrowed.isEmpty() ? shortage : new Failure("an instance is still a canary of another job", false));
+        borrowed.forEach(id -> verdicts.put(id, Verdict.of(id, Verdict.SILENT, "it is a canary of another job")));
         if (count(ConfigReport.REJECTED) > 0) {
             decide(new Failure("an instance rejects the stored values", false));
         }

@@ -19,15 +19,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The steps of {@code kv sync -wait}: finds the followers, has a {@link Rollout} judge them, and undoes a failed change.
  *
+ * @param candidate the ID of this run's candidate, or empty
  * @param selected the reports that concern the sync
  * @param reasons returns a report's reason as it may be printed
  */
 record SyncWait(
         ReportWatcher watcher,
+        String candidate,
         Predicate<InstanceReport> selected,
         Rollout.Limits limits,
         Function<InstanceReport, String> reasons,
-        SyncOutput output) {
+        SyncOutput output,
+        SignalNotice notice) {
 
     /** Lets the instances report on a rollback even if the observation is shorter. */
     private static final Duration MIN_RECOVERY = Duration.ofSeconds(5);
@@ -58,7 +61,7 @@ record SyncWait(
      *
      * @param writes false for a plan, whose token need not see the instances
      */
-    List<InstanceReport> prepare(boolean writes, Terminal terminal) throws ClientException {
+    ReportWatcher.Reading prepare(boolean writes, Terminal terminal) throws ClientException {
         ReportWatcher.Reading reading = watcher.read();
         if (!reading.unsupported().isEmpty()) {
             throw new ClientException("nothing was written: " + reading.unsupported());
@@ -77,7 +80,7 @@ record SyncWait(
                     + " following the changed keys, but -min-instances is " + limits.minInstances()
                     + ". Start the instances, or lower it for this run");
         }
-        return reading.reports();
+        return reading;
     }
 
     /** Judges the values that were already stored at an index, perhaps by a job that died during its wait. */
@@ -95,8 +98,14 @@ record SyncWait(
         List<InstanceReport> before = reading.reports().stream()
                 .filter(report -> !report.isRejected())
                 .toList();
-        Rollout rollout = new Rollout(before, selected, report -> !report.pending() || report.covers(index), limits);
-        Rollout.Failure failure = judge(rollout, "the wait was interrupted");
+        Rollout rollout = new Rollout(
+                before,
+                selected,
+                storedSince(index).or(report -> !report.pending() && !report.isOnCandidate()),
+                this::isForeign,
+                limits);
+        notice.announce("the wait was interrupted");
+        Rollout.Failure failure = judge(rollout);
         if (failure != null) {
             throw new ClientException(failure.message()
                     + ". This run wrote nothing, so it has nothing to undo. Find the last change with"
@@ -106,9 +115,9 @@ record SyncWait(
 
     /** Returns true if a write works and false if it was undone. Throws if it fails and stays in place. */
     boolean follow(List<InstanceReport> before, SyncWriter writer, @Unsigned long written) throws ClientException {
-        Rollout rollout = new Rollout(before, selected, report -> report.covers(written), limits);
-        Rollout.Failure failure =
-                judge(rollout, "the wait was interrupted, and the change stays in place. " + undoAdvice(written));
+        notice.announce("the wait was interrupted, and the change stays in place. " + undoAdvice(written));
+        output.applied(writer.changes().size(), written);
+        Rollout.Failure failure = judge(new Rollout(before, selected, storedSince(written), this::isForeign, limits));
         if (failure == null) {
             return true;
         }
@@ -120,18 +129,35 @@ record SyncWait(
             throw new ClientException(failure.message() + ", and the change stays in place. " + undoAdvice(written));
         }
         output.failed(failure.message());
+        notice.announce("the rollback was interrupted, and the change may still be in place. " + undoAdvice(written));
         @Unsigned long undone = undo(writer, written);
+        notice.announce("the change was rolled back, but the wait for the instances was interrupted");
         output.rolledBack(undone);
-        Duration limit = Collections.max(
-                List.of(limits.observation(), Collections.min(List.of(limits.reports(), MIN_RECOVERY))));
-        Recovery recovery = new Recovery(before, selected, report -> report.covers(undone), limit);
-        await(recovery, _ -> {}, "the change was rolled back, but the wait for the instances was interrupted");
-        output.recovered(recovery.states(), reasons);
+        output.recovered(recover(before, selected, undone), reasons);
         return false;
     }
 
-    private Rollout.@Nullable Failure judge(Rollout rollout, String interrupted) throws ClientException {
-        await(rollout, elapsed -> output.progress(rollout, elapsed), interrupted);
+    /** Waits for instances to return to the version stored at an index. Returns their states, or null if unknown. */
+    @Nullable
+    List<Verdict> recover(List<InstanceReport> before, Predicate<InstanceReport> affected, @Unsigned long index)
+            throws ClientException {
+        Duration limit = Collections.max(
+                List.of(limits.observation(), Collections.min(List.of(limits.reports(), MIN_RECOVERY))));
+        Recovery recovery = new Recovery(before, affected, storedSince(index), limit);
+        await(recovery, _ -> {});
+        return recovery.states();
+    }
+
+    private static Predicate<InstanceReport> storedSince(@Unsigned long index) {
+        return report -> report.covers(index) && !report.isOnCandidate();
+    }
+
+    private boolean isForeign(InstanceReport report) {
+        return report.isOnCandidate() && !report.candidate().equals(candidate);
+    }
+
+    private Rollout.@Nullable Failure judge(Rollout rollout) throws ClientException {
+        await(rollout, output.progress(rollout));
         output.instances(rollout.verdicts(), reasons);
         if (rollout.failure() == null && rollout.verdicts().isEmpty()) {
             output.warn(
@@ -141,20 +167,12 @@ record SyncWait(
         return rollout.failure();
     }
 
-    /** A signal ends the process as usual, for example when a CI job is canceled, but first says what it leaves behind. */
-    private void await(Judgment judgment, Consumer<Duration> progress, String interrupted) throws ClientException {
-        Thread notice = Thread.ofPlatform().name("sync-interrupted").unstarted(() -> {
-            output.failed(interrupted);
-            output.finish();
-        });
-        Runtime.getRuntime().addShutdownHook(notice);
+    void await(Judgment judgment, Consumer<Duration> progress) throws ClientException {
         try {
             watcher.await(judgment, progress);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClientException(interrupted);
-        } finally {
-            Runtime.getRuntime().removeShutdownHook(notice);
+            throw new ClientException(notice.message());
         }
     }
 

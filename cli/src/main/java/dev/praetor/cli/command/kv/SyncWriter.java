@@ -8,6 +8,10 @@ import dev.praetor.cli.client.OptionalRequest;
 import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.ScopedRequests;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.candidate.Canary;
+import dev.praetor.model.candidate.Candidate;
+import dev.praetor.model.candidate.CandidateOffer;
+import dev.praetor.model.candidate.CandidateOfferCodec;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.SyncChanges;
 import dev.praetor.model.kv.SyncChangesCodec;
@@ -19,11 +23,12 @@ import dev.praetor.model.wire.Unsigned;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Checks, applies or undoes the plan of a sync, each in one request.
+ * Checks, offers, applies or undoes the plan of a sync, each in one request.
  *
  * @param wholePrefix whether a write to any key under the prefix conflicts with the plan, and not only one to its keys
  * @param undoable whether to reject a change to a key with a TTL, because {@link #undo} would make it permanent
@@ -36,6 +41,12 @@ record SyncWriter(
         boolean wholePrefix,
         boolean undoable) {
 
+    static final String UNKNOWN_OUTCOME =
+            "Either all changes were written or none. Run the command without -yes to see which.";
+
+    /** Long enough for an election or an agent's restart. */
+    static final Duration RETRY_LIMIT = Duration.ofMinutes(1);
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     /** The default of {@code limits.kv_max_value_size}. */
@@ -43,7 +54,7 @@ record SyncWriter(
 
     /** Throws the error that {@link #apply} would, without writing. Warns of the checks that the cluster cannot make. */
     void check(@Unsigned long cas, Consumer<String> warn) throws ClientException {
-        AgentResponse response = send(SyncRequest.CHECK_PATH, body(), cas, wholePrefix, "");
+        AgentResponse response = send(SyncRequest.CHECK_PATH, cas, "");
         if (isSupported(response)) {
             response.requireSuccess();
             return;
@@ -91,7 +102,7 @@ record SyncWriter(
      */
     @Unsigned
     long apply(@Unsigned long cas, String message, Terminal terminal) throws ClientException {
-        AgentResponse response = write(body(), cas, wholePrefix, message);
+        AgentResponse response = write(cas, message);
         if (isSupported(response)) {
             return indexOf(response);
         }
@@ -121,20 +132,88 @@ record SyncWriter(
                 set.add(new SyncEntry(before.key(), before.value(), before.flags()));
             }
         }
-        return indexOf(write(new SyncChanges(set, delete), applied, false, "Undo the sync at index " + applied));
+        return writeWithRetries(
+                target(SyncRequest.PATH, applied, false, "Undo the sync at index " + applied),
+                new SyncChanges(set, delete));
     }
 
-    private AgentResponse write(SyncChanges body, @Unsigned long cas, boolean anyKey, String message)
-            throws ClientException {
+    /** Starts a candidate with the changes. */
+    void offer(String id, List<Follower> canaries, @Unsigned long cas, String message) throws ClientException {
+        SyncChanges body = body();
+        List<Canary> instances = canaries.stream()
+                .map(canary -> new Canary(canary.id().node(), canary.id().serviceId()))
+                .toList();
+        byte[] offer = JsonWriter.encode(
+                new CandidateOffer(body.set(), body.delete(), instances), CandidateOfferCodec.INSTANCE);
+        Target target = target(Candidate.PATH, cas, wholePrefix, message).with("id", id);
+        RepeatedRequest.send(RETRY_LIMIT, () -> client.put(target, offer))
+                .response()
+                .requireSuccess();
+    }
+
+    /** Like {@link #apply}, but fails if the candidate has ended. */
+    @Unsigned
+    long store(String id, @Unsigned long cas, String message) throws ClientException {
+        byte[] json = JsonWriter.encode(body(), SyncChangesCodec.INSTANCE);
+        Target target = target(Candidate.STORE_PATH, cas, wholePrefix, message).with("id", id);
+        return RepeatedRequest.send(Candidate.TTL, () -> client.put(target, json))
+                .response()
+                .decode(SyncResponseCodec.INSTANCE)
+                .index();
+    }
+
+    /** Returns whether one of the changed keys was written after an index. */
+    boolean isOverwritten(@Unsigned long written) throws ClientException {
+        byte[] json = JsonWriter.encode(body(), SyncChangesCodec.INSTANCE);
+        Target target = target(SyncRequest.CHECK_PATH, written, false, "");
+        AgentResponse response = RepeatedRequest.send(RETRY_LIMIT, () -> client.put(target, json))
+                .response();
+        if (response.status() == 409) {
+            return true;
+        }
+        response.requireSuccess();
+        return false;
+    }
+
+    /** The condition on the index makes a retry safe. It also makes it conflict with an attempt that lost its response. */
+    private @Unsigned long writeWithRetries(Target target, SyncChanges body) throws ClientException {
+        byte[] json = JsonWriter.encode(body, SyncChangesCodec.INSTANCE);
+        RepeatedRequest.Outcome outcome = RepeatedRequest.send(RETRY_LIMIT, () -> client.put(target, json));
+        @Unsigned long earlier = outcome.repeated() && outcome.response().status() == 409 ? indexIfStored(body) : 0;
+        return earlier != 0 ? earlier : indexOf(outcome.response());
+    }
+
+    /** Returns an index at which the store had all these changes, or 0 if it does not have them now. */
+    private @Unsigned long indexIfStored(SyncChanges body) throws ClientException {
+        StoredKeys now = StoredKeys.read(
+                client,
+                stored.prefix(),
+                key -> requests.inDatacenter("/v1/kv/" + key).with("consistent", ""));
+        int start = stored.prefix().length();
+        @Unsigned long index = body.setOrEmpty().isEmpty() ? now.index() : 0;
+        for (SyncEntry wanted : body.setOrEmpty()) {
+            DirEntry entry = now.entries().get(wanted.key().utf8().substring(start));
+            if (entry == null
+                    || !StoredKeys.valueOf(entry).equals(Objects.requireNonNullElse(wanted.value(), Bytes.EMPTY))) {
+                return 0;
+            }
+            index = Math.max(index, entry.raftIndex().modifyIndex());
+        }
+        return body.deleteOrEmpty().stream()
+                        .anyMatch(key -> now.entries().containsKey(key.utf8().substring(start)))
+                ? 0
+                : index;
+    }
+
+    private AgentResponse write(@Unsigned long cas, String message) throws ClientException {
         try {
-            return send(SyncRequest.PATH, body, cas, anyKey, message);
+            return send(SyncRequest.PATH, cas, message);
         } catch (ClientException noResponse) {
             throw unknownOutcome(noResponse);
         }
     }
 
-    private AgentResponse send(String path, SyncChanges body, @Unsigned long cas, boolean anyKey, String message)
-            throws ClientException {
+    private Target target(String path, @Unsigned long cas, boolean anyKey, String message) {
         Target target = requests.inDatacenter(path)
                 .with("prefix", stored.prefix())
                 .with("cas", Long.toUnsignedString(cas))
@@ -142,11 +221,13 @@ record SyncWriter(
         if (!anyKey) {
             target.with("own-keys", "");
         }
-        if (undoable) {
-            target.with("reject-ttl", "");
-        }
+        return undoable ? target.with("reject-ttl", "") : target;
+    }
+
+    private AgentResponse send(String path, @Unsigned long cas, String message) throws ClientException {
         try {
-            return client.put(target, JsonWriter.encode(body, SyncChangesCodec.INSTANCE));
+            return client.put(
+                    target(path, cas, wholePrefix, message), JsonWriter.encode(body(), SyncChangesCodec.INSTANCE));
         } catch (ClientException noResponse) {
             // Consul may close the connection instead of reading a large body for a route that it lacks.
             return probeMissing(path).orElseThrow(() -> noResponse);
@@ -173,7 +254,6 @@ record SyncWriter(
     }
 
     static ClientException unknownOutcome(ClientException cause) {
-        return new ClientException(cause.getMessage()
-                + "\nEither all changes were written or none. Run the command without -yes to see which.");
+        return new ClientException(cause.getMessage() + "\n" + UNKNOWN_OUTCOME);
     }
 }

@@ -97,6 +97,7 @@ final class RolloutTest {
                 List.of(before),
                 report -> !report.serviceId().equals("unselected"),
                 report -> report.covers(WRITTEN),
+                InstanceReport::isOnCandidate,
                 new Rollout.Limits(Duration.ofSeconds(WAIT), Duration.ofSeconds(OBSERVE), minInstances));
     }
 
@@ -255,6 +256,19 @@ final class RolloutTest {
             rollout.update(List.of(applied("a", WRITTEN)), Duration.ofSeconds(arrival));
             assertThat(rollout.isDecided()).isFalse();
             assertThat(step(rollout, arrival, critical("a", WRITTEN))).isEqualTo(Result.UNDONE);
+        }
+    }
+
+    @Test
+    void aCanaryOfAnotherJobIsAwaitedButNotBlamed() {
+        InstanceReport borrowed = new InstanceReport(
+                "node", "a", "shop", "shop/", LATER, "rejected", "", "critical", false, LATER, "other", 0, 0);
+        for (boolean returns : List.of(true, false)) {
+            Rollout rollout = start(0, applied("a", OLD), applied("b", OLD));
+            assertThat(step(rollout, 1, borrowed, applied("b", WRITTEN))).isEqualTo(Result.UNDECIDED);
+            assertThat(step(rollout, 31, borrowed, applied("b", WRITTEN))).isEqualTo(Result.UNDECIDED);
+            assertThat(step(rollout, WAIT, returns ? applied("a", LATER) : borrowed, applied("b", WRITTEN)))
+                    .isEqualTo(returns ? Result.WORKS : Result.STAYS);
         }
     }
 }

@@ -1,0 +1,151 @@
+package dev.praetor.cli.command.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.praetor.cli.client.ClientException;
+import dev.praetor.model.report.InstanceReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class TrialTest {
+
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    /** The service's name is the first letter of the ID. */
+    private static InstanceReport report(String id, String candidate, String status, String health, long modified) {
+        return new InstanceReport(
+                "node",
+                id,
+                id.substring(0, 1),
+                "p/",
+                10 + modified,
+                status,
+                "",
+                health,
+                false,
+                modified,
+                candidate,
+                0,
+                0);
+    }
+
+    private static InstanceReport stored(String id) {
+        return report(id, "none", "applied", "passing", 0);
+    }
+
+    private static InstanceReport trying(String id, long modified) {
+        return report(id, "ours", "applied", "passing", modified);
+    }
+
+    private static CanaryChoice choose(String count, InstanceReport... reports) throws ClientException {
+        return CanaryChoice.of(Follower.group(List.of(reports), _ -> true).values(), CanaryCount.parse(count));
+    }
+
+    /** Plays canary a1 beside a good canary and a broken bystander. Returns the second and the result of the decision. */
+    private String play(IntFunction<InstanceReport> canary) throws ClientException {
+        Trial trial = new Trial(
+                "ours",
+                choose("2", stored("a1"), stored("a2"), stored("a3")),
+                _ -> true,
+                new Rollout.Limits(Duration.ofSeconds(20), Duration.ofSeconds(30), 3),
+                ended::get);
+        for (int second = 0; second < 100; second++) {
+            trial.update(
+                    List.of(
+                            canary.apply(second),
+                            trying("a2", second),
+                            report("a3", "none", "rejected", "critical", second)),
+                    Duration.ofSeconds(second));
+            if (trial.isDecided()) {
+                return second + " " + trial.verdicts().getFirst().status()
+                        + (trial.failure() == null ? " passes" : " fails");
+            }
+        }
+        return "undecided";
+    }
+
+    @Test
+    void passesWithTheFirstReportAfterTheObservation() throws ClientException {
+        assertThat(play(second -> trying("a1", second / 5))).isEqualTo("35 applied passes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 29, 30})
+    void anOldReportIsNoEvidence(int last) throws ClientException {
+        assertThat(play(second -> trying("a1", Math.min(second, last)))).isEqualTo((last + 15) + " silent fails");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "none", "theirs"})
+    void aHighIndexIsNoEvidence(String candidate) throws ClientException {
+        assertThat(play(second -> report("a1", candidate, "applied", "passing", 1000L + second)))
+                .isEqualTo("20 silent fails");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        a1, ours, rejected,       passing,  rejected
+        a1, ours, restart-needed, passing,  restart-needed
+        a1, ours, applied,        critical, critical
+        a1, none, applied,        passing,  left
+        a4, ours, applied,        passing,  left
+        """)
+    void failsAtOnceInAnyPhase(String id, String candidate, String status, String health, String verdict)
+            throws ClientException {
+        for (int moment : List.of(1, 30, 31)) {
+            assertThat(play(second ->
+                            second < moment ? trying("a1", second) : report(id, candidate, status, health, second)))
+                    .isEqualTo(moment + " " + verdict + " fails");
+        }
+    }
+
+    @Test
+    void failsWhenTheCandidateHasEnded() throws ClientException {
+        ended.set(true);
+        assertThat(play(second -> trying("a1", second))).isEqualTo("0 applied fails");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, a4 b1", "1%, a4 b1", "26%, a4 a5 b1", "100%, a4 a5 a3 b1", "9, a4 a5 a3 b1"})
+    void choosesTheBestInstancesOfEachService(String count, String expected) throws ClientException {
+        CanaryChoice choice = choose(
+                count,
+                report("a1", "", "applied", "passing", 0),
+                report("a2", "none", "applied", "critical", 0),
+                report("a3", "none", "rejected", "passing", 0),
+                stored("a4"),
+                stored("a5"),
+                stored("b1"));
+
+        assertThat(choice.canaries()).map(canary -> canary.id().serviceId()).containsExactly(expected.split(" "));
+        assertThat(choice.warnings())
+                .hasSize(expected.contains("a3") ? 2 : 1)
+                .last()
+                .asString()
+                .contains("all healthy instances of service \"b\"");
+    }
+
+    @Test
+    void everyServiceNeedsACanary() {
+        assertThatThrownBy(() -> choose("1")).hasMessageContaining("no instance follows");
+        assertThatThrownBy(() -> choose("1", stored("a1"), stored("b1").redacted()))
+                .hasMessageContaining("ACLs hide");
+        assertThatThrownBy(() -> choose("1", stored("a1"), report("b1", "", "applied", "passing", 0)))
+                .hasMessageContaining("\"b\" has no instance that");
+        assertThatThrownBy(() -> choose("1", stored("a1"), report("b1", "none", "applied", "critical", 0)))
+                .hasMessageContaining("\"b\" has no healthy instance");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0", "0%", "-1", "101%", "0.5%", "one", "99999999999"})
+    void namesAnInvalidCount(String count) {
+        assertThatThrownBy(() -> CanaryCount.parse(count)).hasMessageContaining("invalid -canary \"" + count + "\"");
+    }
+}
