@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds an unresolved merge conflict. It takes all three markers, because one alone may be a ruler. Pure. */
 final class ConflictMarkers {
 
+    static final String OPENING = "<<<<<<<";
+
     private ConflictMarkers() {}
 
     static @Nullable SyntaxError check(Syntax syntax, byte[] text) {
@@ -17,7 +19,7 @@ final class ConflictMarkers {
         for (int number = 1; lines.hasNext(); number++) {
             String line = lines.next();
             if (opened == 0) {
-                opened = isMarker(line, "<<<<<<<") ? number : 0;
+                opened = isMarker(line, OPENING) ? number : 0;
             } else if (!divided) {
                 divided = line.equals("=======");
             } else if (isMarker(line, ">>>>>>>")) {

@@ -85,8 +85,8 @@ public enum Syntax {
     public @Nullable SyntaxError check(byte[] value) {
         byte[] bytes = isUtf16(value) ? value : TextDecoder.withoutMark(value);
         SyntaxError error = this == TEXT || this == NONE ? null : parse(bytes);
-        // These three can take conflict markers for content. In the others, markers that parse are quoted text.
-        boolean mayConflict = error != null || this == TEXT || this == PROPERTIES || this == YAML;
+        // These two can take conflict markers for content. In the others, markers that parse are quoted text.
+        boolean mayConflict = error != null || this == TEXT || this == PROPERTIES;
         SyntaxError conflict = mayConflict ? ConflictMarkers.check(this, bytes) : null;
         return conflict == null ? error : conflict;
     }

@@ -5,6 +5,11 @@ import static java.util.Map.entry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import javax.xml.XMLConstants;
@@ -117,6 +122,14 @@ final class XmlSyntax {
 
     /** For a document that is not UTF-8, and must state its encoding. */
     static @Nullable SyntaxError check(byte[] encoded) {
+        // The parser knows only some forms of UTF-32. No document in another encoding decodes as UTF-32.
+        for (Charset utf32 : List.of(StandardCharsets.UTF_32BE, StandardCharsets.UTF_32LE)) {
+            try {
+                return check(utf32.newDecoder().decode(ByteBuffer.wrap(encoded)).toString());
+            } catch (CharacterCodingException otherEncoding) {
+                // Try the next.
+            }
+        }
         return check(new InputSource(new ByteArrayInputStream(encoded)));
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
@@ -57,14 +58,19 @@ final class YamlSyntax {
         YamlStructure structure = new YamlStructure();
         try {
             ParserImpl parser = new ParserImpl(settings, reader);
+            boolean mayConflict = false;
             while (parser.hasNext()) {
                 Event event = parser.next();
                 String reason = structure.accept(event);
                 if (reason != null) {
                     return error(event.getStartMark(), reason);
                 }
+                // A conflict between two lists parses as an unquoted string. A marker within a string is just text.
+                mayConflict |= event instanceof ScalarEvent scalar
+                        && scalar.isPlain()
+                        && scalar.getValue().startsWith(ConflictMarkers.OPENING);
             }
-            return null;
+            return mayConflict ? ConflictMarkers.check(Syntax.YAML, text.getBytes(StandardCharsets.UTF_8)) : null;
         } catch (MarkedYamlEngineException invalid) {
             return explain(invalid);
         } catch (RuntimeException invalid) {

@@ -141,6 +141,31 @@ final class SyntaxTest {
     }
 
     @Test
+    void acceptsConflictMarkersWithinAYamlString() {
+        String markers = "\n<<<<<<< HEAD\n- a\n=======\n- b\n>>>>>>> main\n";
+        for (String scalar : List.of("--- !!str text%s", "\"%s\"", "'%s'", "A conflict looks like%s")) {
+            assertThat(check("a.yml", scalar.formatted(markers))).as(scalar).isEqualTo("valid");
+        }
+        assertThat(check("a.yml", "# hosts" + markers)).startsWith("2:1 this is a merge conflict");
+    }
+
+    @Test
+    void checksXmlInEveryFormOfUtf32() {
+        for (String encoding : List.of("UTF-32LE", "UTF-32BE", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM")) {
+            Charset charset = Charset.forName(encoding);
+            String start = "<?xml version='1.0' encoding='UTF-32'?>\n";
+            for (String root : List.of("<a/>", "<a>\u00e9\ud800\udc00</a>")) {
+                assertThat(check("a.xml", (start + root).getBytes(charset)))
+                        .as(encoding)
+                        .isEqualTo("valid");
+            }
+            assertThat(check("a.xml", (start + "<b></a>").getBytes(charset)))
+                    .as(encoding)
+                    .startsWith("2:6 this end tag");
+        }
+    }
+
+    @Test
     void checksToml() {
         assertThat(check("a.toml", "a = {b = inf,\n}\nt = 07:32\n[[c]]\nd = 1979-05-27 07:32:00Z\n[[c]]\n[x.y]\n[x]"))
                 .isEqualTo("valid");
