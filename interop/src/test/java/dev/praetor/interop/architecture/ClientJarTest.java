@@ -33,8 +33,8 @@ final class ClientJarTest {
     }
 
     @Test
-    void isNoLargerThan375Kilobytes() throws IOException {
-        assertThat(Files.size(jar)).isLessThanOrEqualTo(375_000);
+    void isNoLargerThan380Kilobytes() throws IOException {
+        assertThat(Files.size(jar)).isLessThanOrEqualTo(380_000);
     }
 
     @Test

@@ -16,7 +16,7 @@ package dev.praetor.client;
  * @param status what it did with them
  * @param reason the instance's own explanation; may be empty
  * @param health the worst status of the checks of the instance and its node; maintenance mode is critical
- * @param pending whether the keys have changed since, so that the status describes an earlier version
+ * @param pending whether the status describes an earlier version or a candidate, instead of the stored keys
  */
 public record ConfigReport(
         String node,

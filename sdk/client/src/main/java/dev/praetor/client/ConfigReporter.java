@@ -45,6 +45,18 @@ public interface ConfigReporter extends AutoCloseable {
      */
     void restartNeeded(long index, String reason);
 
+    /**
+     * Reports on a version from {@link Configuration#watchVersions}. Unlike the other methods, this one identifies a
+     * candidate, and so lets the instance be chosen as a canary.
+     *
+     * @param version the keys
+     * @param status what the instance did with them
+     * @param reason a short explanation, or empty. It must not contain a value
+     */
+    default void report(KeyVersion version, ConfigReport.Status status, String reason) {
+        throw new UnsupportedOperationException("report");
+    }
+
     /** Stops reporting, and withdraws the report in the background unless the client is closed first. */
     @Override
     void close();

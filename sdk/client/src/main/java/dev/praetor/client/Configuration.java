@@ -96,10 +96,23 @@ public interface Configuration {
     }
 
     /**
+     * Like {@link #watchSnapshots}, but a {@linkplain #reportingAs reporting view} also delivers its instance's
+     * candidates. The first version is always a stored one, and the stored version returns after 15 seconds without
+     * contact with the servers. Pass each version to {@link ConfigReporter#report}.
+     *
+     * @return the watch
+     */
+    default Watch<KeyVersion> watchVersions() {
+        throw new UnsupportedOperationException("watchVersions");
+    }
+
+    /**
      * Returns a view of this configuration that reports to the cluster whether its values are valid. A version of the
      * keys is rejected if a {@link #bind}, {@link #watch} or {@link #get} of such a view rejects it, or if one of
      * their {@link Watch#onChange} listeners throws an exception; that watch then returns to its previous value. A version
      * is applied once all listeners have returned. The token needs {@code service:write} on the instance.
+     *
+     * <p>{@code kv sync -canary} can choose the instance, and the view's bindings then have the change before it is stored.
      *
      * {@snippet lang = java :
      * Registration registered = client.services().register(Service.named("myapp").port(8080));

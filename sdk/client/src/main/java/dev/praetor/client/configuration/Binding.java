@@ -24,25 +24,29 @@ final class Binding<T> implements Decoder<T>, Visibility {
     private final JsonAdapter<T> adapter;
     private final T defaults;
 
-    /** The components that the last accepted value set. */
+    /** The components that the last accepted stored value set. */
     private Set<String> bound = Set.of();
 
     private final @Nullable BindingReports reports;
 
-    /** The index of the last response, and why it was rejected, without any value. Empty if it was accepted. */
+    /** The last response's index and candidate, and why it was rejected, without any value. Empty if it was not. */
     private long received;
 
+    private String receivedCandidate = "";
     private String rejection = "";
 
     /** The same for the last response that the listeners have finished with. */
     private long index;
 
+    private String candidate = "";
     private String reason = "";
 
-    /** The watch's value, and the last one that its listeners accepted. */
-    private @Nullable T candidate;
+    /** The watch's value, and the last stored one that its listeners accepted. */
+    private @Nullable T current;
 
     private @Nullable T good;
+
+    private boolean currentIsCandidate;
 
     /** @param reports receives the outcome of each response; null for a binding that does not report */
     Binding(Settings settings, T defaults, @Nullable BindingReports reports) {
@@ -56,13 +60,15 @@ final class Binding<T> implements Decoder<T>, Visibility {
     public T decode(AgentResponse response, Consumer<PraetorException> warnings) {
         rejection = settings.key() + ": invalid value; see the application's log";
         received = response.index();
+        receivedCandidate = response.candidate();
         if (reports != null && received != 0) {
             // The other bindings must not report this response before this one has an outcome.
             reports.add(this);
         }
         T value = read(response, warnings);
         rejection = "";
-        candidate = value;
+        current = value;
+        currentIsCandidate = response.isCandidate();
         return value;
     }
 
@@ -73,15 +79,16 @@ final class Binding<T> implements Decoder<T>, Visibility {
             return null;
         }
         if (!failed) {
-            good = candidate;
+            good = currentIsCandidate ? good : current;
         } else if (rejection.isEmpty()) {
             rejection = settings.key() + ": a listener failed; see the application's log";
         }
-        if (good != null && !good.equals(candidate)) {
-            candidate = good;
+        if (!rejection.isEmpty() && good != null && !good.equals(current)) {
+            current = good;
             return good;
         }
         index = received;
+        candidate = receivedCandidate;
         reason = rejection;
         if (index != 0) {
             reports.schedule();
@@ -96,6 +103,15 @@ final class Binding<T> implements Decoder<T>, Visibility {
 
     long index() {
         return index;
+    }
+
+    String candidate() {
+        return candidate;
+    }
+
+    @Override
+    public String serviceId() {
+        return reports == null ? "" : reports.serviceId();
     }
 
     String rejection() {
@@ -148,7 +164,7 @@ final class Binding<T> implements Decoder<T>, Visibility {
             warnings.accept(
                     new UnreadableException(settings.key() + ": ignoring " + unknown + ". Check the spelling."));
         }
-        bound = usage.bound();
+        bound = response.isCandidate() ? bound : usage.bound();
         return value;
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.client.configuration;
 
+import dev.praetor.client.ConfigReport.Status;
 import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -17,6 +18,10 @@ final class BindingReports {
     BindingReports(ClientThread thread, ClientReporter reporter) {
         this.thread = thread;
         this.reporter = reporter;
+    }
+
+    String serviceId() {
+        return reporter.serviceId();
     }
 
     void add(Binding<?> binding) {
@@ -39,18 +44,18 @@ final class BindingReports {
 
     private void report() {
         scheduled = false;
-        long oldest = Long.MAX_VALUE;
+        Binding<?> oldest = null;
         for (Binding<?> binding : bindings) {
             if (!binding.rejection().isEmpty()) {
-                reporter.rejected(binding.index(), binding.rejection());
+                reporter.report(binding.index(), binding.candidate(), Status.REJECTED, binding.rejection());
                 return;
             }
-            oldest = Math.min(oldest, binding.index());
+            oldest = oldest == null || binding.index() < oldest.index() ? binding : oldest;
         }
-        if (bindings.isEmpty()) {
+        if (oldest == null) {
             reporter.withdraw();
-        } else if (oldest != 0) {
-            reporter.applied(oldest);
+        } else if (oldest.index() != 0) {
+            reporter.report(oldest.index(), oldest.candidate(), Status.APPLIED, "");
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.praetor.client.ConfigReport;
 import dev.praetor.client.Configuration;
 import dev.praetor.client.Health;
 import dev.praetor.client.KeySnapshot;
+import dev.praetor.client.KeyVersion;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.UnreadableException;
 import dev.praetor.client.Watch;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Bindings that share one blocking query on their prefix. Immutable. */
@@ -68,10 +70,26 @@ public final class ClientConfiguration implements Configuration {
 
     @Override
     public Watch<KeySnapshot> watchSnapshots() {
+        return watchIndexed("", response -> new KeySnapshot(ClientKeys.toStrings(response), response.index()));
+    }
+
+    @Override
+    public Watch<KeyVersion> watchVersions() {
+        return watchIndexed(
+                reports == null ? "" : reports.serviceId(),
+                response -> new KeyVersion(ClientKeys.toStrings(response), response.index(), response.candidate()));
+    }
+
+    private <T> Watch<T> watchIndexed(String serviceId, Function<AgentResponse, T> value) {
         return cluster.watchUncached(ClientKeys.listRequest(prefix), this::requiredForAllKeys, new Decoder<>() {
             @Override
-            public KeySnapshot decode(AgentResponse response, Consumer<PraetorException> warnings) {
-                return new KeySnapshot(ClientKeys.toStrings(response), response.index());
+            public T decode(AgentResponse response, Consumer<PraetorException> warnings) {
+                return value.apply(response);
+            }
+
+            @Override
+            public String serviceId() {
+                return serviceId;
             }
 
             @Override
@@ -111,7 +129,8 @@ public final class ClientConfiguration implements Configuration {
                         ConfigReport.Status.valueOf(constant(row.text("Status"))),
                         row.text("Reason"),
                         Health.valueOf(constant(row.text("Health"))),
-                        Boolean.TRUE.equals(row.tree().get("Pending"))))
+                        Boolean.TRUE.equals(row.tree().get("Pending"))
+                                || !Set.of("", "none").contains(row.text("Candidate"))))
                 .toList();
     }
 

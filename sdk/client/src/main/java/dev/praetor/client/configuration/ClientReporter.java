@@ -1,7 +1,9 @@
 package dev.praetor.client.configuration;
 
+import dev.praetor.client.ConfigReport.Status;
 import dev.praetor.client.ConfigReporter;
 import dev.praetor.client.EndedException;
+import dev.praetor.client.KeyVersion;
 import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Agents;
@@ -12,6 +14,8 @@ import dev.praetor.client.http.ServerFailure;
 import dev.praetor.client.time.ClientThread;
 import dev.praetor.client.watch.Backoff;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +32,9 @@ final class ClientReporter implements ConfigReporter {
     /** The cluster drops a report with its instance, and does not tell the application if an agent restores that. */
     private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
+    /** A job stores a candidate only if its canaries keep confirming that they use it. */
+    private static final Duration CANARY_INTERVAL = Duration.ofSeconds(2);
+
     /** The servers keep no more, and a much longer reason could exceed the limit of a request. */
     private static final int MAX_REASON_LENGTH = 512;
 
@@ -41,6 +48,7 @@ final class ClientReporter implements ConfigReporter {
     private boolean closed;
 
     private @Nullable Request latest;
+    private boolean isCanary;
     private boolean sending;
     private boolean warned;
     private int address;
@@ -59,30 +67,42 @@ final class ClientReporter implements ConfigReporter {
 
     @Override
     public void applied(long index) {
-        report(index, "applied", "");
+        report(index, "", Status.APPLIED, "");
     }
 
     @Override
     public void rejected(long index, String reason) {
-        report(index, "rejected", reason);
+        report(index, "", Status.REJECTED, reason);
     }
 
     @Override
     public void restartNeeded(long index, String reason) {
-        report(index, "restart-needed", reason);
+        report(index, "", Status.RESTART_NEEDED, reason);
     }
 
-    private void report(long index, String status, String reason) {
+    @Override
+    public void report(KeyVersion version, Status status, String reason) {
+        report(version.index(), version.candidate(), status, reason);
+    }
+
+    void report(long index, String candidate, Status status, String reason) {
+        String name = status.name().toLowerCase(Locale.ROOT).replace('_', '-');
         String cut = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
-        replace(Request.json(
-                "PUT",
-                PATH,
-                Map.of("ServiceID", serviceId, "Prefix", prefix, "Index", index, "Status", status, "Reason", cut)));
+        Map<String, Object> body = new HashMap<>(
+                Map.of("ServiceID", serviceId, "Prefix", prefix, "Index", index, "Status", name, "Reason", cut));
+        if (!candidate.isEmpty()) {
+            body.put("Candidate", candidate);
+        }
+        replace(Request.json("PUT", PATH, body), !candidate.isEmpty() && !candidate.equals("none"));
+    }
+
+    String serviceId() {
+        return serviceId;
     }
 
     /** Removes the report until the next one. */
     void withdraw() {
-        replace(Request.delete(PATH).with("service-id", serviceId).with("prefix", prefix));
+        replace(Request.delete(PATH).with("service-id", serviceId).with("prefix", prefix), false);
     }
 
     @Override
@@ -91,10 +111,11 @@ final class ClientReporter implements ConfigReporter {
         closed = true;
     }
 
-    private synchronized void replace(Request request) {
+    private synchronized void replace(Request request, boolean onCandidate) {
         if (!closed) {
             agents.thread().execute(() -> {
                 latest = request;
+                isCanary = onCandidate;
                 backoff.reset();
                 send();
             });
@@ -138,6 +159,8 @@ final class ClientReporter implements ConfigReporter {
         boolean isReport = request.method().equals("PUT");
         if (request != latest) {
             send();
+        } else if (isCanary) {
+            timer = agents.thread().after(CANARY_INTERVAL, this::send);
         } else if (response == null || ServerFailure.isTemporary(request, response) || (isReport && status == 404)) {
             // After a 404, the instance may be about to register. A lost withdrawal would make `kv sync` wait in vain.
             timer = agents.thread().after(backoff.afterFailure(status == 429), this::send);

@@ -44,6 +44,16 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         }
     }
 
+    /** Returns a candidate's ID, {@code none} for the stored keys, or an empty string if the reader cannot be a canary. */
+    public String candidate() {
+        return header("x-praetor-candidate");
+    }
+
+    /** Returns whether the keys include changes that are not stored. */
+    public boolean isCandidate() {
+        return !candidate().isEmpty() && !candidate().equals("none");
+    }
+
     /** Returns the body as a string, without trailing whitespace. */
     public String text() {
         return new String(body, StandardCharsets.UTF_8).stripTrailing();
@@ -214,6 +224,7 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
         return other != null
                 && status == other.status
                 && isFiltered() == other.isFiltered()
+                && candidate().equals(other.candidate())
                 && Arrays.equals(body, other.body);
     }
 

@@ -35,6 +35,11 @@ public interface Decoder<T> {
         return false;
     }
 
+    /** Returns the instance whose candidates the watch receives, or an empty string. Requires {@link #needsIndex}. */
+    default String serviceId() {
+        return "";
+    }
+
     /** Called once the watch has unsubscribed. */
     default void onClose() {}
 

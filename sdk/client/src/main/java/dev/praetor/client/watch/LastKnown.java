@@ -42,7 +42,10 @@ public final class LastKnown {
     private final Executor writer;
     private final InstantSource clock;
     private final Map<String, Entry> entries = new TreeMap<>();
-    private final Set<String> watched = new HashSet<>();
+
+    /** The service IDs of the queries for each target. They share one entry, because a restart may change an ID. */
+    private final Map<String, Set<String>> watched = new TreeMap<>();
+
     private boolean writeScheduled;
 
     /**
@@ -110,7 +113,7 @@ public final class LastKnown {
         if (!request.isCacheable()) {
             return null;
         }
-        watched.add(request.target());
+        watched.computeIfAbsent(request.target(), target -> new HashSet<>()).add(request.serviceId());
         Entry entry = entries.get(request.target());
         if (entry == null) {
             return null;
@@ -125,7 +128,10 @@ public final class LastKnown {
         if (!request.isCacheable()) {
             return;
         }
-        watched.remove(request.target());
+        Set<String> readers = watched.get(request.target());
+        if (readers != null && readers.remove(request.serviceId()) && readers.isEmpty()) {
+            watched.remove(request.target());
+        }
         boolean crowded = entries.size() > CROWDED;
         entries.computeIfPresent(
                 request.target(),
@@ -135,7 +141,10 @@ public final class LastKnown {
 
     /** Caches a response. */
     void store(WatchQuery request, AgentResponse response) {
-        if (directory == null || !request.isCacheable()) {
+        // A plain query must not save the keys that an instance rejects.
+        boolean defers = request.serviceId().isEmpty()
+                && watched.getOrDefault(request.target(), Set.of()).size() > 1;
+        if (directory == null || !request.isCacheable() || defers) {
             return;
         }
         entries.put(request.target(), new Entry(response.status() == 200 ? response.text() : "", clock.instant()));
@@ -175,7 +184,7 @@ public final class LastKnown {
     /** Drops expired entries. Watched entries count as just used, however long ago they changed. */
     private Map<String, Object> unexpiredEntries() {
         Instant now = clock.instant();
-        entries.replaceAll((target, entry) -> watched.contains(target) ? new Entry(entry.body, now) : entry);
+        entries.replaceAll((target, entry) -> watched.containsKey(target) ? new Entry(entry.body, now) : entry);
         entries.values().removeIf(entry -> entry.lastUsed.isBefore(now.minus(RETENTION)));
         Map<String, Object> trees = new TreeMap<>();
         entries.forEach((target, entry) -> trees.put(target, entry.tree()));

@@ -62,7 +62,7 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         this.decoder = decoder;
         this.visibility = visibility;
         this.listeners = listeners;
-        this.subscription = loops.subscribe(request, this);
+        this.subscription = loops.subscribe(request.asInstance(decoder.serviceId()), this);
     }
 
     @Override
@@ -125,6 +125,8 @@ public final class LiveWatch<T> implements Watch<T>, WatchLoopListener {
         T previous = decoder.onDelivered(failed);
         if (previous != null) {
             publish(previous, false);
+            // A watch without listeners has finished with that value too.
+            settle();
         }
     }
 

@@ -47,6 +47,7 @@ public final class WatchLoop {
     private final Reachability reachability;
     private final QueryRateLimiter rateLimiter;
     private final Backoff backoff;
+    private final Canary canary;
     private final BiConsumer<WatchQuery, AgentResponse> onChange;
     private final List<WatchLoopListener> listeners = new ArrayList<>();
 
@@ -94,6 +95,7 @@ public final class WatchLoop {
         this.reachability = new Reachability(thread);
         this.rateLimiter = new QueryRateLimiter(thread.nanoTime());
         this.backoff = backoff;
+        this.canary = new Canary(thread, this::restore);
         this.onChange = onChange;
         this.address = addresses.latest();
     }
@@ -163,6 +165,15 @@ public final class WatchLoop {
         // The agent that accepted the write may be the only one that responds.
         address = addresses.latest();
         poll();
+    }
+
+    /** Replaces a candidate with the stored version. */
+    private void restore(AgentResponse stored) {
+        if (end == null && !listeners.isEmpty()) {
+            latest = stored;
+            notifyListeners(listener -> listener.onResponse(stored));
+            refresh();
+        }
     }
 
     /** Gives the listeners that waited for a failed refresh the last result, which is better than their defaults. */
@@ -260,13 +271,16 @@ public final class WatchLoop {
     }
 
     private void handle(Request request, AgentResponse response, Set<Permission> checked, Set<Permission> missing) {
+        boolean isResult = response.status() == 200 || response.status() == 404;
         if (ServerFailure.isTemporary(request, response)) {
             failed(new ServerFailure(response));
-        } else if (response.status() == 403 || response.status() == 500) {
-            // Permissions are granted and datacenters join, so the query may succeed later.
+        } else if (response.status() == 403 || response.status() == 500 || (!isResult && canary.hasCandidate())) {
+            // Permissions are granted and datacenters join, so the query may succeed later. A canary must not end on
+            // its
+            // candidate.
             warn(response.toRefusedException(request));
             failed(new IOException("status " + response.status()));
-        } else if (response.status() != 200 && response.status() != 404) {
+        } else if (!isResult) {
             end(response.toRefusedException(request));
         } else if (isForeign(response)) {
             warn(response.status() == 404 ? response.toRefusedException(request) : response.toUnreadableException());
@@ -274,7 +288,15 @@ public final class WatchLoop {
         } else if (hasNoLeader(response) && (!request.has("stale") || response.isEmpty())) {
             failed(new IOException("no cluster leader"));
         } else {
-            verify(response, checked, missing);
+            // The plain read that replaces a declined candidate has a lower index, which would not block.
+            if (query.serviceId().isEmpty() || request.has("service-id")) {
+                cursor = query.cursorOf(response);
+            }
+            if (canary.declines(response)) {
+                send(query.asInstance("").nonBlocking(), agents.timeout(), checked, missing);
+            } else {
+                verify(response, checked, missing);
+            }
         }
     }
 
@@ -338,15 +360,15 @@ public final class WatchLoop {
         }
         problem = null;
         permanentFailures = 0;
-        cursor = query.cursorOf(response);
         timer = thread.after(rateLimiter.acquire(thread.nanoTime()), this::poll);
         boolean changed = !response.hasSameContent(latest) || !pendingListeners.isEmpty();
         latest = response;
         unsaved = changed ? null : unsaved;
         notifyListeners(listener -> deliver(listener, response, missing));
+        canary.onDelivered(response, pendingListeners.isEmpty());
         refreshed.complete(true);
         if (changed && pendingListeners.isEmpty()) {
-            unsaved = response;
+            unsaved = response.isCandidate() ? null : response;
             save();
             agents.exchanges().metrics().report(metrics -> metrics.watchUpdated(query.name()));
         }
@@ -417,6 +439,10 @@ public final class WatchLoop {
         }
         if (failure instanceof HttpTimeoutException) {
             addresses.recordFailure(address);
+        }
+        if (canary.hasCandidate()) {
+            // A long pause after a leader election would end the trial.
+            backoff.reset();
         }
         address++;
         timer = thread.after(backoff.afterFailure(busy), this::poll);

@@ -10,8 +10,9 @@ import java.time.Duration;
  * @param target the path and query string
  * @param cursorType how changes are detected
  * @param isCacheable whether the result may be cached on disk
+ * @param serviceId the instance that reads the keys and can be a canary, or empty
  */
-public record WatchQuery(String target, CursorType cursorType, boolean isCacheable) {
+public record WatchQuery(String target, CursorType cursorType, boolean isCacheable, String serviceId) {
 
     /**
      * The wait time of a blocking query. A dead connection is detected within 75 seconds, at the cost of one request
@@ -29,7 +30,7 @@ public record WatchQuery(String target, CursorType cursorType, boolean isCacheab
 
     /** Caches everything but events, which would be delivered a second time. */
     public WatchQuery(String target, CursorType cursorType) {
-        this(target, cursorType, !target.startsWith("/v1/event/"));
+        this(target, cursorType, !target.startsWith("/v1/event/"), "");
     }
 
     /** Returns an index-based query. */
@@ -39,7 +40,12 @@ public record WatchQuery(String target, CursorType cursorType, boolean isCacheab
 
     /** Returns this query without the last known data. */
     public WatchQuery uncached() {
-        return new WatchQuery(target, cursorType, false);
+        return new WatchQuery(target, cursorType, false, serviceId);
+    }
+
+    /** Returns this query as an instance's own, or as a plain one if the ID is empty. */
+    public WatchQuery asInstance(String id) {
+        return new WatchQuery(target, cursorType, isCacheable, id);
     }
 
     /** Returns whether Praetor agents offer server-sent events for this query. */
@@ -54,7 +60,7 @@ public record WatchQuery(String target, CursorType cursorType, boolean isCacheab
 
     /** Returns the non-blocking form of the request. */
     Request nonBlocking() {
-        return Request.get(target);
+        return serviceId.isEmpty() ? Request.get(target) : Request.get(target).with("service-id", serviceId);
     }
 
     /** Returns a request that blocks until the result differs from an earlier one. */

@@ -3,10 +3,13 @@ package dev.praetor.client.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.praetor.client.ConfigReport.Status;
 import dev.praetor.client.ConfigReporter;
+import dev.praetor.client.KeyVersion;
 import dev.praetor.client.http.ClientFixture;
 import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
 import java.time.Duration;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +60,20 @@ final class ClientReporterTest {
         reporter.rejected(7, "no port");
         fixture.server.next().respond(status, AGENT, "");
         assertThat(retry().body()).contains("no port");
+    }
+
+    @Test
+    void keepsConfirmingACandidateUntilItEnds() throws InterruptedException {
+        reporter.report(new KeyVersion(new TreeMap<>(), 7, "7b0c"), Status.APPLIED, "");
+        fixture.server.next().respond(200, AGENT, "true");
+        await().until(() -> fixture.thread.isDueWithin(Duration.ofSeconds(2)));
+        fixture.thread.advance(Duration.ofSeconds(2));
+        ReceivedRequest repeated = fixture.server.next();
+        assertThat(repeated.body()).contains("\"Candidate\":\"7b0c\"");
+        repeated.respond(200, AGENT, "true");
+        reporter.report(new KeyVersion(new TreeMap<>(), 8, "none"), Status.APPLIED, "");
+        fixture.server.next().respond(200, AGENT, "true");
+        awaitNoTimerWithin(MINUTE.minusSeconds(1));
     }
 
     @Test

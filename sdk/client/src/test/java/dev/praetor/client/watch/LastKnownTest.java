@@ -56,6 +56,16 @@ final class LastKnownTest {
     }
 
     @Test
+    void anInstanceDecidesWhatIsSavedForItsKeys() {
+        watchBoth();
+        lastKnown.begin(COLOUR.asInstance("shop-1"));
+        respond(COLOUR.asInstance("shop-1"), "accepted");
+        respond(COLOUR, "rejected");
+        startApplication();
+        assertThat(text(lastKnown.begin(COLOUR.asInstance("shop-2")))).isEqualTo("accepted");
+    }
+
+    @Test
     void uncachedQueryNeitherReadsNorReplacesAnEntry() {
         watchBoth();
         respond(COLOUR.uncached(), "green");
