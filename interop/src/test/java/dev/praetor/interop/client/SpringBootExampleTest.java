@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs {@code examples/spring-boot} without local agents, over HTTPS and with the example's own policies. The {@code
+ * Runs {@code examples/spring-boot} with its own policies, mostly over HTTPS without local agents. The {@code
  * spring} profile builds it. To save a JVM, the green instance of {@code orders} is a web server in this process.
  */
 @Tag("slow")
@@ -51,6 +51,12 @@ final class SpringBootExampleTest {
 
     /** Keeps the leader in place while two applications start on the same machine. */
     private static final String TIMING = "performance { raft_multiplier = 3 }\n";
+
+    private static final String UPSTREAM = "praetor.discovery.services.orders.tags: ";
+    private static final String JOB_RULES = """
+        key_prefix "config/shop/" { policy = "write" }
+        service "shop" { policy = "read" }
+        """;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final List<Process> applications = new ArrayList<>();
@@ -122,10 +128,7 @@ final class SpringBootExampleTest {
                 ScheduledExecutorService customer = Executors.newSingleThreadScheduledExecutor()) {
             cluster.init(TIMING + "agentless { agent_api = true }");
             startGreen(cluster);
-            String token = cluster.token("""
-                key_prefix "config/shop/" { policy = "write" }
-                service "shop" { policy = "read" }
-                """);
+            String token = cluster.token(JOB_RULES);
             sync(cluster, token, "features.discount: false").assertSuccess();
             int secondPort = Ports.free(1).getFirst();
             start(cluster, List.of(EnrolledCluster.FIRST), "shop", "--server.port=" + shopPort);
@@ -166,25 +169,101 @@ final class SpringBootExampleTest {
         }
     }
 
+    @Test
+    void aBadChangeReachesOnlyOneOfThreeInstances() throws Exception {
+        Assumptions.assumeTrue(Files.exists(jar("shop")), "the example is not built; run Maven with -Pspring");
+        try (EnrolledCluster cluster = new EnrolledCluster(directory);
+                ScheduledExecutorService customer = Executors.newScheduledThreadPool(3)) {
+            cluster.init(TIMING);
+            cluster.join("s2", true, TIMING);
+            cluster.join("s3", true, TIMING);
+            startGreen(cluster);
+            String token = cluster.token(JOB_RULES);
+            sync(cluster, token, "features.discount: false").assertSuccess();
+            List<Integer> ports = Ports.free(3);
+            for (int port : ports) {
+                startWithAgent(cluster, port);
+            }
+            awaitStoredVersion(cluster, ports);
+            TestAgent agent = cluster.agent("app-" + ports.getFirst());
+            String keys = cluster.get("kv/config/shop/?recurse");
+            Set<Integer> failed = ConcurrentHashMap.newKeySet();
+            List<ScheduledFuture<?>> calls = new ArrayList<>();
+            for (int port : ports) {
+                Runnable call = () -> {
+                    if (!price(port).endsWith("0 from green")) {
+                        failed.add(port);
+                    }
+                };
+                calls.add(customer.scheduleWithFixedDelay(call, 0, 250, TimeUnit.MILLISECONDS));
+            }
+
+            // The job's own syntax check would keep this error from reaching any instance.
+            ExternalProgram.Result syntax = sync(agent, token, UPSTREAM + "[", "-canary=1", "-syntax=*.yml=none");
+            assertThat(syntax.status()).as(syntax.output()).isEqualTo(1);
+            assertThat(syntax.output()).containsPattern("shop-\\d+ on \\S+ +rejected");
+            awaitStoredVersion(cluster, ports);
+            assertThat(log()).content().containsOnlyOnce("Rejected a configuration change");
+            assertThat(failed).isEmpty();
+
+            ExternalProgram.Result upstream = sync(agent, token, UPSTREAM + "typo", "-canary=1", "-observe=2m");
+            assertThat(upstream.status()).as(upstream.output()).isEqualTo(1);
+            awaitStoredVersion(cluster, ports);
+            assertThat(failed).hasSize(1);
+            assertThat(upstream.output())
+                    .containsPattern("app-" + failed.iterator().next() + " +critical");
+            assertThat(cluster.get("kv/config/shop/?recurse")).isEqualTo(keys);
+
+            sync(agent, token, UPSTREAM + "green\nfeatures.discount: true", "-canary=1", "-observe=3s")
+                    .assertSuccess();
+            assertThat(ports).map(this::price).containsOnly("90 from green");
+            calls.forEach(call -> call.cancel(false));
+            assertThat(failed).hasSize(1);
+        }
+    }
+
+    /** Starts a shop with a client agent of its own, which checks that the shop can get a price. */
+    private void startWithAgent(EnrolledCluster cluster, int port) throws IOException {
+        cluster.join("app-" + port, false, "");
+        TestAgent agent = cluster.agent("app-" + port);
+        start(cluster, agent.url(), "shop", "--server.port=" + port, "--praetor.service.id=shop-" + port);
+        String path = "/v1/agent/check/register?token=" + cluster.token(rules("shop"));
+        String check = """
+            {"Name": "price", "ServiceID": "shop-%d", "HTTP": "http://127.0.0.1:%d/price", "Interval": "1s"}
+            """.formatted(port, port);
+        patiently()
+                .untilAsserted(() -> assertThat(agent.put(path, check).statusCode())
+                        .as("%s", Files.readString(log()))
+                        .isEqualTo(200));
+    }
+
+    private void awaitStoredVersion(EnrolledCluster cluster, List<Integer> ports) {
+        patiently().untilAsserted(() -> {
+            assertThat(ports).map(this::price).containsOnly("100 from green");
+            assertThat(cluster.get("praetor/config-reports").split("},"))
+                    .hasSameSizeAs(ports)
+                    .allSatisfy(report -> assertThat(report).contains("applied", "passing", "\"Candidate\":\"none"));
+        });
+    }
+
     private ExternalProgram.Result sync(EnrolledCluster cluster, String token, String settings) throws IOException {
+        return sync(
+                cluster.agent(EnrolledCluster.FIRST),
+                token,
+                UPSTREAM + "green\n" + settings,
+                "-observe=1s",
+                "-rollback");
+    }
+
+    private ExternalProgram.Result sync(TestAgent agent, String token, String settings, String... flags)
+            throws IOException {
         Path files = Files.createDirectories(directory.resolve("shop-config"));
-        Files.writeString(
-                files.resolve("application.yml"), "praetor.discovery.services.orders.tags: green\n" + settings + "\n");
+        Files.writeString(files.resolve("application.yml"), settings + "\n");
+        List<String> command = new ArrayList<>(List.of(Executable.path(), "kv", "sync", "-prune", "-yes", "-wait=3m"));
+        command.addAll(List.of(flags));
+        command.addAll(List.of(files.toString(), "config/shop/"));
         return ExternalProgram.runToExit(
-                STARTUP,
-                directory,
-                Map.of("CONSUL_HTTP_ADDR", cluster.agent(EnrolledCluster.FIRST).url(), "CONSUL_HTTP_TOKEN", token),
-                List.of(
-                        Executable.path(),
-                        "kv",
-                        "sync",
-                        "-prune",
-                        "-yes",
-                        "-wait=3m",
-                        "-observe=1s",
-                        "-rollback",
-                        files.toString(),
-                        "config/shop/"));
+                STARTUP, directory, Map.of("CONSUL_HTTP_ADDR", agent.url(), "CONSUL_HTTP_TOKEN", token), command);
     }
 
     /** Starts a third instance, which follows the keys and reports over plain HTTP. */
@@ -225,6 +304,11 @@ final class SpringBootExampleTest {
         String addresses = servers.stream()
                 .map(server -> "https://127.0.0.1:" + cluster.httpsPort(server))
                 .collect(Collectors.joining(","));
+        return start(cluster, addresses, service, option);
+    }
+
+    private Process start(EnrolledCluster cluster, String addresses, String service, String... options)
+            throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",
@@ -237,10 +321,10 @@ final class SpringBootExampleTest {
                         "--praetor.tls.ca-file=" + cluster.file(EnrolledCluster.FIRST, "ca.pem"),
                         // Leaves room for a busy machine.
                         "--praetor.timeout=15s",
-                        "--praetor.service.heartbeat=10s",
-                        option)
+                        "--praetor.service.heartbeat=10s")
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+        builder.command().addAll(List.of(options));
         builder.environment().put("PRAETOR_ADDRESSES", addresses);
         builder.environment().put("PRAETOR_TOKEN", cluster.token(rules(service)));
         Process process = builder.start();

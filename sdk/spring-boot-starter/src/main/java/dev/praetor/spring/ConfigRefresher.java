@@ -1,7 +1,8 @@
 package dev.praetor.spring;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.praetor.client.KeySnapshot;
+import dev.praetor.client.ConfigReport.Status;
+import dev.praetor.client.KeyVersion;
 import dev.praetor.client.PraetorClient;
 import dev.praetor.client.PraetorException;
 import dev.praetor.client.Watch;
@@ -34,6 +35,9 @@ import org.springframework.context.SmartLifecycle;
  * change is tried again with each later one, because a correction may be in another import. The keys that the
  * application <em>started with</em> are the only ones that all of its code has seen. So accepted keys enter the last
  * known copy only while none of their values waits for a restart.
+ *
+ * <p>A canary also accepts candidates. The <em>stored</em> keys are the last accepted ones that were not a candidate. Only
+ * they enter the last known copy, and a rejection returns to them, so an ended candidate never stays in use.
  */
 final class ConfigRefresher implements SmartLifecycle {
 
@@ -52,14 +56,17 @@ final class ConfigRefresher implements SmartLifecycle {
     private final AtomicLong rejected = new AtomicLong();
 
     @GuardedBy("this")
-    private final Map<String, Watch<KeySnapshot>> watches = new HashMap<>();
+    private final Map<String, Watch<KeyVersion>> watches = new HashMap<>();
 
     @GuardedBy("this")
-    private final Map<String, KeySnapshot> received = new HashMap<>();
+    private final Map<String, KeyVersion> received = new HashMap<>();
 
     /** In order of precedence. */
     @GuardedBy("this")
     private final Map<Import, ImportedProperties> accepted = new LinkedHashMap<>();
+
+    @GuardedBy("this")
+    private final Map<Import, ImportedProperties> stored = new LinkedHashMap<>();
 
     /** The received keys that differ from the accepted ones. */
     @GuardedBy("this")
@@ -97,6 +104,7 @@ final class ConfigRefresher implements SmartLifecycle {
         for (ImportedProperties each : startedWith.imports()) {
             accepted.put(each.location(), each);
         }
+        stored.putAll(accepted);
     }
 
     /** Starts before the web server, and stops after it. */
@@ -110,9 +118,17 @@ final class ConfigRefresher implements SmartLifecycle {
         running = true;
         context.addApplicationListener(listener);
         startedWith.reads().stop(context.getEnvironment());
-        if (follows) {
+        // The registrar holds its lock, which a listener may need during a refresh.
+        reports.onRegistered(() -> startThread(this::follow));
+        follow();
+    }
+
+    /** Starts the watches, or replaces them with those of the registered instance. */
+    private synchronized void follow() {
+        if (follows && running) {
+            closeWatches();
             openWatches();
-            watches.forEach((prefix, watch) -> watch.onChange(snapshot -> onChange(prefix, watch)));
+            watches.forEach((prefix, watch) -> watch.onChange(version -> onChange(prefix, watch)));
         }
     }
 
@@ -120,13 +136,18 @@ final class ConfigRefresher implements SmartLifecycle {
     private void openWatches() {
         for (Import location : accepted.keySet()) {
             watches.computeIfAbsent(
-                    location.prefix(), prefix -> client.configuration(prefix).watchSnapshots());
+                    location.prefix(), prefix -> reports.configuration(prefix).watchVersions());
         }
     }
 
     @Override
     public synchronized void stop() {
         running = false;
+        closeWatches();
+    }
+
+    @GuardedBy("this")
+    private void closeWatches() {
         watches.values().forEach(Watch::close);
         watches.clear();
     }
@@ -148,7 +169,7 @@ final class ConfigRefresher implements SmartLifecycle {
     /** An application whose runner never returns is never ready, and still needs a copy. */
     private synchronized void onStarted() {
         started = true;
-        lastKnown.save(Copy.VALIDATED, pending == 0 ? accepted.values() : startedWith.imports());
+        lastKnown.save(Copy.VALIDATED, pending == 0 ? stored.values() : startedWith.imports());
     }
 
     /** Reads the keys again and applies them before it returns. */
@@ -159,7 +180,7 @@ final class ConfigRefresher implements SmartLifecycle {
         stop();
         openWatches();
         try {
-            Map<String, KeySnapshot> current = new HashMap<>();
+            Map<String, KeyVersion> current = new HashMap<>();
             watches.forEach((prefix, watch) -> current.put(prefix, watch.current()));
             received.putAll(current);
             update();
@@ -173,7 +194,7 @@ final class ConfigRefresher implements SmartLifecycle {
         }
     }
 
-    private synchronized void onChange(String prefix, Watch<KeySnapshot> watch) {
+    private synchronized void onChange(String prefix, Watch<KeyVersion> watch) {
         if (watch.equals(watches.get(prefix))) {
             // The value in the notification may be older than one that catchUp has applied.
             received.put(prefix, watch.current());
@@ -183,23 +204,85 @@ final class ConfigRefresher implements SmartLifecycle {
 
     @GuardedBy("this")
     private void update() {
+        if (!applyReceived()) {
+            return;
+        }
+        if (!invalid.isEmpty() && leaveCandidate() && !applyReceived()) {
+            return;
+        }
+        recordStored();
+        if (follows) {
+            report();
+        }
+    }
+
+    /** Returns false if the received keys must wait for another watch. */
+    @GuardedBy("this")
+    private boolean applyReceived() {
         Map<Import, SortedMap<String, String>> changed = new LinkedHashMap<>();
         for (ImportedProperties each : accepted.values()) {
-            KeySnapshot snapshot = received.get(each.location().prefix());
+            KeyVersion version = received.get(each.location().prefix());
             SortedMap<String, String> keys =
-                    snapshot == null ? null : each.location().select(snapshot.values());
+                    version == null ? null : each.location().select(version.values());
             if (keys != null && !keys.equals(each.keys())) {
                 changed.put(each.location(), keys);
             }
         }
         if (changed.isEmpty()) {
             clearProblem();
-        } else if (!changed.equals(invalid) && !decide(changed)) {
-            return;
+            return true;
         }
-        if (follows) {
-            report();
+        return changed.equals(invalid) || decide(changed);
+    }
+
+    @GuardedBy("this")
+    private boolean isCandidate(Import location) {
+        KeyVersion version = received.get(location.prefix());
+        return version != null && version.isCandidate();
+    }
+
+    /** Returns the stored imports that a candidate has replaced. */
+    @GuardedBy("this")
+    private List<ImportedProperties> replaced() {
+        List<ImportedProperties> replaced = new ArrayList<>(stored.values());
+        replaced.removeAll(accepted.values());
+        return replaced;
+    }
+
+    /** Returns whether a candidate was in use, and no longer is. */
+    @GuardedBy("this")
+    private boolean leaveCandidate() {
+        List<ImportedProperties> imports = replaced();
+        try {
+            if (!imports.isEmpty()) {
+                accept(imports, bindings.apply(imports));
+                return true;
+            }
+        } catch (RuntimeException | LinkageError failure) {
+            LOG.warn("Cannot return from a candidate to the stored configuration. Restart the application.", failure);
         }
+        return false;
+    }
+
+    /** A candidate that is stored changes no value, so this cannot be part of accepting a change. */
+    @GuardedBy("this")
+    private void recordStored() {
+        boolean changed = false;
+        for (ImportedProperties each : accepted.values()) {
+            if (!isCandidate(each.location()) && !invalid.containsKey(each.location())) {
+                changed |= !each.equals(stored.put(each.location(), each));
+            }
+        }
+        if (changed && started && pending == 0) {
+            lastKnown.save(Copy.VALIDATED, stored.values());
+        }
+    }
+
+    /** Returns whether a candidate has arrived or is still in use. */
+    @GuardedBy("this")
+    private boolean hasCandidate() {
+        return received.values().stream().anyMatch(KeyVersion::isCandidate)
+                || !replaced().isEmpty();
     }
 
     /** Applies or rejects a change. Returns false if it must wait for another watch. */
@@ -208,7 +291,8 @@ final class ConfigRefresher implements SmartLifecycle {
         List<ImportedProperties> imports = new ArrayList<>();
         AppliedChange result;
         LayoutDeletion deletion = new LayoutDeletion(accepted.values(), changed);
-        if (follows && mustWait(deletion)) {
+        // The store cannot confirm a candidate's deletions, and a canary must return without it.
+        if (follows && !hasCandidate() && mustWait(deletion)) {
             return false;
         }
         try {
@@ -246,7 +330,7 @@ final class ConfigRefresher implements SmartLifecycle {
 
     /** A refresh runs application code, which needs the application's class loader. */
     private void startThread(Runnable task) {
-        Thread thread = new Thread(task, "praetor-config-retry");
+        Thread thread = new Thread(task, "praetor-config");
         thread.setContextClassLoader(context.getClassLoader());
         thread.setDaemon(true);
         thread.start();
@@ -271,9 +355,6 @@ final class ConfigRefresher implements SmartLifecycle {
                     result,
                     imports.stream().map(each -> each.location().prefix()).toList());
         }
-        if (started && pending == 0) {
-            lastKnown.save(Copy.VALIDATED, accepted.values());
-        }
         for (int i = 0; i < imports.size(); i++) {
             Overrides.ofChange(previous.get(i), imports.get(i), context.getEnvironment())
                     .forEach(LOG::warn);
@@ -282,7 +363,9 @@ final class ConfigRefresher implements SmartLifecycle {
 
     @GuardedBy("this")
     private void reject(Map<Import, SortedMap<String, String>> changed, InvalidConfigException reason) {
-        changed.forEach(lastKnown::suspect);
+        if (!hasCandidate()) {
+            changed.forEach(lastKnown::suspect);
+        }
         invalid = changed;
         rejection = reason.summary();
         rejected.incrementAndGet();
@@ -324,16 +407,18 @@ final class ConfigRefresher implements SmartLifecycle {
     @GuardedBy("this")
     private void report() {
         String reason = rejection;
-        for (Map.Entry<String, KeySnapshot> each : received.entrySet()) {
+        for (Map.Entry<String, KeyVersion> each : received.entrySet()) {
             String prefix = each.getKey();
-            long index = each.getValue().index();
+            KeyVersion version = each.getValue();
             List<String> waiting = restart.names(prefix);
             if (invalid.keySet().stream().anyMatch(location -> location.prefix().equals(prefix))) {
-                reports.report(prefix, reporter -> reporter.rejected(index, reason));
+                reports.report(prefix, reporter -> reporter.report(version, Status.REJECTED, reason));
             } else if (!waiting.isEmpty()) {
-                reports.report(prefix, reporter -> reporter.restartNeeded(index, String.join(", ", waiting)));
+                reports.report(
+                        prefix,
+                        reporter -> reporter.report(version, Status.RESTART_NEEDED, String.join(", ", waiting)));
             } else {
-                reports.report(prefix, reporter -> reporter.applied(index));
+                reports.report(prefix, reporter -> reporter.report(version, Status.APPLIED, ""));
             }
         }
     }

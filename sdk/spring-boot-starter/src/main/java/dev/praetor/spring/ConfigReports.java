@@ -2,6 +2,7 @@ package dev.praetor.spring;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.client.ConfigReporter;
+import dev.praetor.client.Configuration;
 import dev.praetor.client.PraetorClient;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,6 +26,8 @@ final class ConfigReports {
     @GuardedBy("this")
     private @Nullable String serviceId;
 
+    private volatile Runnable onRegistered = () -> {};
+
     ConfigReports(PraetorClient client) {
         this.client = client;
     }
@@ -35,6 +38,20 @@ final class ConfigReports {
         reporters.clear();
         serviceId = id;
         Map.copyOf(latest).forEach(this::report);
+        if (id != null) {
+            onRegistered.run();
+        }
+    }
+
+    /** Sets a task that runs whenever the application gets a service ID. It must not block. */
+    void onRegistered(Runnable task) {
+        onRegistered = task;
+    }
+
+    /** Returns a prefix as this instance sees it, which includes its candidates once it has registered. */
+    synchronized Configuration configuration(String prefix) {
+        Configuration plain = client.configuration(prefix);
+        return serviceId == null ? plain : plain.reportingAs(serviceId);
     }
 
     synchronized void report(String prefix, Consumer<ConfigReporter> report) {
