@@ -10,7 +10,7 @@ export default defineConfig(({ command }) => ({
         modulePreload: false,
         cssCodeSplit: false,
         emptyOutDir: true,
-        // Warns when the bundle grows. The budget for all files together is 120 kB compressed.
+        // Warns when the bundle grows. The budget for all files together is 121 kB compressed.
         chunkSizeWarningLimit: 350,
     },
     // The tests cover pure functions, so they can share one process.

@@ -37,7 +37,7 @@ export const test = base.extend<Fixtures>({
         await use(async (options) => {
             if (options.flags?.includes('-server')) {
                 // A new durable cluster turns reports on shortly after its first election.
-                watch.expect(/status of 501 .*config-reports/);
+                watch.expect(/status of 501 .*(config-reports|candidates)/);
             }
             const agent = await Agent.launch(options);
             agents.push(agent);

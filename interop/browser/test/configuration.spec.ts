@@ -47,9 +47,15 @@ async function startShop(agent: Agent, nodes: readonly string[]) {
     const rules = 'key_prefix "shop/" { policy = "read" } service "shop" { policy = "write" }';
     const { SecretID } = await createToken(agent, 'shop', rules);
     const report = async (Node: string, Status: string, Reason = '') => {
-        const read = await agent.send('GET', '/v1/kv/shop/?recurse', undefined, SecretID);
+        const read = await agent.send(
+            'GET',
+            `/v1/kv/shop/?recurse&node=${Node}&service-id=shop-${Node}`,
+            undefined,
+            SecretID,
+        );
+        const Candidate = read.headers.get('X-Praetor-Candidate') ?? undefined;
         const Index = Number(read.headers.get('X-Consul-Index'));
-        const body = { Node, ServiceID: `shop-${Node}`, Prefix: 'shop/', Index, Status, Reason };
+        const body = { Node, ServiceID: `shop-${Node}`, Prefix: 'shop/', Index, Status, Reason, Candidate };
         await agent.send('PUT', '/v1/praetor/config-reports', body, SecretID);
     };
     for (const node of nodes) {
@@ -175,6 +181,63 @@ test('the overview leads to a rejected change, and Undo reverts only that change
     await expect(verdict).not.toContainText('rejecting');
     expect(await rawValue(agent, 'shop/settings.json')).toBe(pool(20));
     expect(await rawValue(agent, 'shop/data')).toBe(settings(20));
+});
+
+test('Undo returns to the accepted value after several writes', async ({ page, aclAgent: agent }) => {
+    await agent.put(`/v1/kv/${KEY}`, settings(20));
+    const report = await startShop(agent, ['app-01']);
+    for (const [key, value] of [
+        [KEY, settings(-1)],
+        [KEY, settings(-2)],
+        ['shop/motd', 'Welcome'],
+    ]) {
+        await agent.put(`/v1/kv/${key}`, value);
+        await report('app-01', 'rejected', 'the check exited with 1');
+    }
+    await logInAsDeveloper(page, agent);
+    await page.goto(`${agent.url}/ui/dc1/overview`);
+    await page.getByRole('region', { name: 'Configuration of shop' }).getByRole('button', { name: 'Undo' }).click();
+    await expect(page.getByRole('dialog')).toContainText(/application.yml will be reverted.*size: -2.*size: 20/);
+    await fitsInAllWidths(page, 'rejected-twice-undo');
+    await page.getByRole('button', { name: 'Roll back 1 key' }).click();
+    await expect.poll(() => rawValue(agent, KEY)).toBe(settings(20));
+    expect(await rawValue(agent, 'shop/motd')).toBe('Welcome');
+});
+
+test('a candidate appears with its canaries, and is no rejection of the stored keys', async ({
+    page,
+    aclAgent: agent,
+}) => {
+    await agent.put(`/v1/kv/${KEY}`, settings(20));
+    const report = await startShop(agent, ['app-01', 'app-02', 'app-03']);
+    await logInAsDeveloper(page, agent);
+    const id = crypto.randomUUID();
+    await agent.put(`/v1/praetor/candidates?id=${id}&prefix=shop/&message=4f2a91c+Shrink+the+pool`, {
+        Set: [{ Key: KEY, Value: btoa(settings(-1)) }],
+        Canaries: ['app-01', 'app-02'].map((Node) => ({ Node, ServiceID: `shop-${Node}` })),
+    });
+    const renewal = setInterval(() => agent.put(`/v1/praetor/candidate-renew?id=${id}`, '').catch(String), 2000);
+    const card = page.getByRole('region', { name: 'Candidate for shop/' });
+    try {
+        await report('app-01', 'rejected', 'maximum-pool-size must be at least 1');
+        const paths = { overview: 'overview', service: 'services/shop', key: `kv/shop/?selected=${KEY}` };
+        for (const [name, path] of Object.entries(paths)) {
+            await page.goto(`${agent.url}/ui/dc1/${path}`);
+            await expect(card).toContainText(/shop\/application.yml before it is stored.*4f2a91c Shrink the pool/);
+            await expect(card.getByRole('listitem')).toHaveText([
+                /Rejected.*app-01.*at least 1/,
+                /Not reported.*app-02/,
+            ]);
+            await expect(page.getByRole('main')).not.toContainText(/Configuration rejected|rejecting|Undo/);
+            await (name === 'key' ? checkAppearance : fitsInAllWidths)(page, `candidate-${name}`);
+            await page.setViewportSize(DESKTOP);
+        }
+        await expect(page.getByRole('region', { name: 'Instances' })).toContainText('1 trying a candidate');
+    } finally {
+        clearInterval(renewal);
+    }
+    await agent.send('DELETE', `/v1/praetor/candidates?id=${id}`);
+    await expect(card).toHaveCount(0);
 });
 
 test('reports stay hidden from a token that cannot read their keys', async ({ page, aclAgent: agent }) => {

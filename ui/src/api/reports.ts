@@ -15,10 +15,18 @@ export interface Report {
     readonly Health: 'passing' | 'warning' | 'critical';
     /** Whether a key under the prefix has changed since `Index`. */
     readonly Pending: boolean;
+    /** The ID of the candidate that the report is about. Absent or `none` for the stored keys. */
+    readonly Candidate?: string;
+    /** The `Index` of the first report in this run of rejections, and of the last one before it, if they are known. */
+    readonly RejectedSince?: number;
+    readonly AcceptedIndex?: number;
 }
 
 export type ReportQuery =
-    { readonly rejected: true } | { readonly key: string } | { readonly node: string; readonly 'service-id': string };
+    | { readonly rejected: true }
+    | { readonly key: string }
+    | { readonly prefix: string }
+    | { readonly node: string; readonly 'service-id': string };
 
 /** The pages that show reports already have two blocking queries, so this polls. */
 const POLL_SECONDS = 2;
@@ -26,13 +34,17 @@ const POLL_SECONDS = 2;
 /** The statuses of an agent without the route, and of servers without the feature. */
 const UNAVAILABLE = [404, 501];
 
-const NONE: readonly Report[] = [];
+const NONE: readonly never[] = [];
 
 /** Follows the reports that cover a key, or those of an instance. There are none if they cannot be read. */
 export function useReports(query: ReportQuery, dc: string, seconds = POLL_SECONDS): readonly Report[] {
-    const path = withQuery('/v1/praetor/config-reports', { ...query, dc });
+    return useOptionalList(withQuery('/v1/praetor/config-reports', { ...query, dc }), seconds);
+}
+
+/** Polls a list, until the cluster turns out not to have it. */
+export function useOptionalList<T>(path: string, seconds: number): readonly T[] {
     const [unavailable, setUnavailable] = useState<string | undefined>(undefined);
-    const { value, error } = usePolled<readonly Report[]>(unavailable === path ? undefined : path, seconds);
+    const { value, error } = usePolled<readonly T[]>(unavailable === path ? undefined : path, seconds);
     useEffect(() => {
         if (error && UNAVAILABLE.includes(error.status)) {
             setUnavailable(path);

@@ -16,6 +16,7 @@ import { dashboardAddress } from '../../text/dashboard';
 import { ServiceHistory } from '../history/ObjectHistory';
 import { GATEWAY_TABS, MESH_TABS, type ServiceTab } from '../mesh/serviceTabs';
 import { NotFound } from '../NotFound';
+import { Candidates } from '../reports/Candidates';
 import { ReportStatus } from '../reports/InstanceReports';
 import { Rejections } from '../reports/Rejections';
 import { Flapping, Protected } from './Badges';
@@ -47,7 +48,8 @@ export function Service(): JSX.Element {
     const tags = useMemo(() => tagCounts(rows), [rows]);
     const failing = useMemo(() => rows.flatMap((row) => row.worst ?? []), [rows]);
     const causes = useCauses(withQuery('/v1/praetor/explain/health', { dc, service: name }), failing);
-    const rejections = useRejections(dc).filter(({ ServiceName }) => ServiceName.toLowerCase() === name.toLowerCase());
+    const isOwn = ({ ServiceName }: { ServiceName: string }) => ServiceName.toLowerCase() === name.toLowerCase();
+    const rejections = useRejections(dc).filter(isOwn);
     const state = stateOf(rows.map(combinedHealth));
     const current = tab || 'instances';
     // A gateway without instances has no known kind, but its tab still shows its config entry.
@@ -85,6 +87,7 @@ export function Service(): JSX.Element {
                         facts={[['Passing', passingText(rows.map(combinedHealth))], dnsFact('service', name, dc)]}
                     />
                     <Rejections reports={rejections} />
+                    <Candidates only={({ Canaries }) => Canaries.some(isOwn)} />
                     <Tabs
                         base={pathOf('services', name)}
                         current={current}

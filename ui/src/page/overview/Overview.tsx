@@ -12,6 +12,7 @@ import { useDatacenter } from '../../route/router';
 import { useSession } from '../../session/useSession';
 import { settings } from '../../settings';
 import { useServices } from '../catalog/useServices';
+import { Candidates } from '../reports/Candidates';
 import { Rejections } from '../reports/Rejections';
 import { Backups } from './Backups';
 import { Datacenters } from './Datacenters';
@@ -99,6 +100,7 @@ function Content(): JSX.Element {
                             </>
                         )}
                         <Rejections reports={rejections} />
+                        <Candidates />
                     </section>
                     {checks && coverage && coverage !== 'none' && (
                         <HealthChart checks={checks} isPartial={coverage !== 'all'} />

@@ -3,6 +3,7 @@ import type { KeyPair } from '../../api/records';
 import { useReports } from '../../api/reports';
 import { useLastChange } from '../../api/useLastChange';
 import { useDatacenter } from '../../route/router';
+import { Candidates } from './Candidates';
 import { rowsOfKey } from './outcomes';
 import { UndoableReports } from './UndoableReports';
 
@@ -12,5 +13,10 @@ export function KeyReports({ pair }: { pair: KeyPair }): JSX.Element {
     const rows = rowsOfKey(useReports({ key: pair.Key }, dc), pair.ModifyIndex);
     const record = useLastChange(rows.length === 0 ? undefined : pair, dc);
     const lastChange = record && { selection: { kind: 'key', name: pair.Key }, record };
-    return <UndoableReports title="Instances" rows={rows} otherwise={lastChange} />;
+    return (
+        <>
+            {rows.length > 0 && <Candidates only={({ Keys }) => Keys.includes(pair.Key)} />}
+            <UndoableReports title="Instances" rows={rows} otherwise={lastChange} />
+        </>
+    );
 }

@@ -16,7 +16,7 @@ export function Rejections({ reports }: { reports: readonly Report[] }): JSX.Ele
     const [shown, setShown] = useState(CARDS);
     const subjects = [...new Map(reports.map((report) => [subjectOf(report), report.ServiceName]))];
     return subjects.length === 0 ? null : (
-        <div class="rejections">
+        <div class="report-cards">
             {subjects.slice(0, shown).map(([subject, service]) => (
                 <UndoableReports
                     key={subject}

@@ -21,6 +21,7 @@ interface ReportListProps {
 const STATES: Readonly<Record<Outcome, State>> = {
     rejected: 'critical',
     'restart-needed': 'warning',
+    canary: 'unknown',
     pending: 'unknown',
     applied: 'passing',
 };

@@ -26,22 +26,16 @@ interface UndoableReportsProps {
 
 /** Lists the reports of instances, and offers to undo the change that they reject. */
 export function UndoableReports({ title, rows, otherwise }: UndoableReportsProps): JSX.Element {
-    const dc = useDatacenter();
     const [rollback, setRollback] = useState<RollbackTarget | undefined>(undefined);
-    const rejection = rows.find(({ outcome }) => outcome === 'rejected')?.report;
-    const path =
-        rejection &&
-        withQuery(HISTORY, {
-            kind: 'key',
-            prefix: rejection.Prefix || undefined,
-            until: rejection.Index,
-            limit: SEARCHED_RECORDS,
-            dc,
-        });
-    const records = useFetched<readonly HistoryRecord[]>(path, undefined);
-    const cause = rejection && records && causeOf(rejection, records);
-    const hasRejected = rows.some(({ report }) => report.Status === 'rejected');
-    const target = hasRejected ? cause : otherwise;
+    // An instance that started or reconnected later knows less about the cause.
+    const [rejection] = rows
+        .filter(({ outcome }) => outcome === 'rejected')
+        .map(({ report }) => report)
+        .sort((a, b) => firstRejected(a) - firstRejected(b));
+    const cause = useCause(rejection);
+    // Next to a rejection or a candidate, Undo must not mean an unrelated change.
+    const isContested = rows.some(({ report, outcome }) => report.Status === 'rejected' || outcome === 'canary');
+    const target = isContested ? cause : otherwise;
     const undo = target && target.selection.prefix !== '' && (
         <Action
             needs={toRollBack(target.record)}
@@ -68,6 +62,20 @@ export function UndoableReports({ title, rows, otherwise }: UndoableReportsProps
     );
 }
 
+const firstRejected = ({ RejectedSince, Index }: Report) => RejectedSince ?? Index;
+
+function useCause(rejection: Report | undefined): Cause | undefined {
+    const query = { kind: 'key', prefix: rejection?.Prefix || undefined, limit: SEARCHED_RECORDS, dc: useDatacenter() };
+    const useRecords = (until: number | undefined) =>
+        useFetched<readonly HistoryRecord[]>(until ? withQuery(HISTORY, { ...query, until }) : undefined, undefined);
+    const first = rejection ? firstRejected(rejection) : 0;
+    const isRepeated = rejection?.Index !== first;
+    const earlier = useRecords(first);
+    const recent = useRecords(isRepeated ? rejection?.Index : undefined);
+    const later = isRepeated ? recent?.filter(({ Index }) => Index > first) : [];
+    return rejection && earlier && later && causeOf(rejection, earlier, later);
+}
+
 function noteOf({ record: { Time, Author }, keys, isPartial, selection: { name, prefix } }: Cause): JSX.Element {
     const subject = name ?? `${isPartial ? 'at least ' : ''}${counted(keys, 'key')}${prefix && ` in ${prefix}`}`;
     return (
@@ -77,17 +85,20 @@ function noteOf({ record: { Time, Author }, keys, isPartial, selection: { name, 
                 <Visible text={subject} />
             </Link>{' '}
             at {clockTime(Time)}
-            {Author.Message && (
-                <span class="soft">
-                    {' '}
-                    · <Visible text={Author.Message} />
-                </span>
-            )}
+            {messageOf(Author.Message)}
         </p>
     );
 }
 
-function instanceOf({ ServiceName, Node, ServiceID, Health }: Report): JSX.Element {
+export const messageOf = (message: string | undefined) =>
+    message && (
+        <span class="soft">
+            {' '}
+            · <Visible text={message} />
+        </span>
+    );
+
+export function instanceOf({ ServiceName, Node, ServiceID, Health }: Report): JSX.Element {
     return (
         <>
             <Link to={pathOf('services', ServiceName, 'instances', Node, ServiceID)}>

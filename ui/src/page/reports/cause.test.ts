@@ -44,3 +44,36 @@ it('selects all keys of a change, and none outside the prefix', () => {
     expect(prefixOf(Array.from({ length: SEARCHED_RECORDS }, (_, n) => edit(1, `a/shop/b/${n}`)))).toBe('a/shop');
     expect(prefixOf([])).toBeUndefined();
 });
+
+const undoOf = (AcceptedIndex: number, Reason: string, earlier: HistoryRecord[], later: HistoryRecord[] = []) => {
+    const cause = causeOf({ Prefix: 'shop/', Reason, AcceptedIndex }, earlier, later);
+    return cause && `${cause.selection.name ?? cause.selection.prefix} from ${cause.record.Index}`;
+};
+
+it('blames the first rejected write, whatever the reason names', () => {
+    for (const reason of ['', 'pool.size is too small', 'see shop/motd']) {
+        expect(undoOf(6, reason, RECORDS.slice(2), RECORDS.slice(0, 2))).toBe('shop/settings.json from 7');
+    }
+});
+
+it('returns a key that was rejected twice to its accepted value', () => {
+    expect(undoOf(6, 'a.yml', [edit(7, 'shop/a.yml')], [edit(8, 'shop/a.yml', 'worse')])).toBe('shop/a.yml from 7');
+});
+
+it('undoes all writes that the instance read at once, unless it names one', () => {
+    expect(undoOf(6, '', RECORDS)).toBe('shop/ from 7');
+    expect(undoOf(6, 'settings.json', RECORDS)).toBe('shop/settings.json from 7');
+    const many = Array.from({ length: SEARCHED_RECORDS }, (_, n) => edit(500 - n, 'shop/a'));
+    expect(undoOf(6, '', many)).toBe('shop/ from 7');
+});
+
+it('moves on to a second bad change once the first is undone or fixed', () => {
+    const undone = { ...edit(9, 'shop/a', 'old'), Before: { Value: 'new' } };
+    expect(undoOf(6, '', [edit(7, 'shop/a')], [undone, edit(8, 'shop/b')])).toBe('shop/b from 8');
+    const fixed = edit(9, 'shop/a', 'fixed');
+    expect(undoOf(6, 'shop/b', [edit(7, 'shop/a')], [fixed, edit(8, 'shop/b')])).toBe('shop/b from 8');
+});
+
+it('blames nothing if history no longer has the cause', () => {
+    expect(undoOf(2, '', [], RECORDS)).toBeUndefined();
+});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Report } from '../../api/reports';
-import { type ReportRow, rowsOfInstance, rowsOfKey, summaryOf } from './outcomes';
+import { type ReportRow, rowsOfCandidate, rowsOfInstance, rowsOfKey, summaryOf } from './outcomes';
 
 const report = (ServiceID: string, Status: Report['Status'], Index: number, rest: Partial<Report> = {}): Report => ({
     Node: 'app-01',
@@ -47,4 +47,15 @@ it('lists an instance once, even if several of its prefixes cover the key', () =
         report('a', 'applied', 10, { Node: 'app-02' }),
     ];
     expect(texts(rowsOfKey(reports, 10))).toEqual(['a rejected', 'a applied']);
+});
+
+it('counts a report only for the version that it names', () => {
+    const reports = [
+        report('a', 'rejected', 12, { Candidate: 'new' }),
+        report('b', 'applied', 12, { Candidate: 'none' }),
+        report('c', 'applied', 12, { Candidate: 'none' }),
+    ];
+    expect(texts(rowsOfKey(reports, 10))).toEqual(['a canary', 'b applied', 'c applied']);
+    const candidate = { ID: 'new', Prefix: 'shop/', Keys: ['shop/a'], Canaries: reports.slice(0, 2) };
+    expect(texts(rowsOfCandidate(candidate, reports))).toEqual(['a rejected', 'b pending']);
 });
