@@ -13,6 +13,7 @@ import dev.praetor.state.catalog.ListInstancesAtAddress;
 import dev.praetor.state.catalog.ListNodeChecks;
 import dev.praetor.state.catalog.ListNodeInfos;
 import dev.praetor.state.catalog.ListNodes;
+import dev.praetor.state.catalog.ListNodesAtAddress;
 import dev.praetor.state.catalog.ListServiceChecks;
 import dev.praetor.state.catalog.ListServiceInstances;
 import dev.praetor.state.catalog.ListServices;
@@ -90,7 +91,8 @@ final class AllQueries {
         queries.add(new SummarizeCatalog());
         queries.add(new ListServices());
         queries.add(new ListInstances(Scope.LOCAL, Map.of()));
-        queries.add(new ListInstancesAtAddress(Scope.LOCAL, ""));
+        queries.add(new ListInstancesAtAddress(Scope.LOCAL, "10.1.0.1"));
+        queries.add(new ListNodesAtAddress(Scope.LOCAL, "10.0.0.1"));
         queries.add(new ListServices(RACK));
         List<String> nodes = new ArrayList<>(RandomCommands.NODES);
         nodes.add("nowhere");

@@ -184,7 +184,8 @@ public final class RandomCommands {
                 .port(random.nextInt(2))
                 .raftIndex(new RaftIndex(0, random.nextInt(60)));
         if (random.nextInt(3) == 0) {
-            service.tags(List.of("t" + random.nextInt(2)));
+            int variant = random.nextInt(2);
+            service.tags(List.of("t" + variant)).address("10.1.0." + variant);
         }
         if (random.nextInt(4) == 0) {
             service.kind("connect-proxy")

@@ -10,6 +10,7 @@ import dev.praetor.model.catalog.HealthCheckDefinitionBuilder;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.IndexedServiceList;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeAddressFilter;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.NodeServiceList;
@@ -23,6 +24,7 @@ import dev.praetor.model.request.ChecksInStateRequest;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
@@ -345,5 +347,32 @@ class CatalogServiceTest {
                 .startsWith("failed inserting node: Error while renaming Node ID: "
                         + "\"dddddddd-0000-0000-0000-000000000001\": Node name " + TestServer.NODE
                         + " is reserved by node " + TestServer.ID);
+    }
+
+    @Test
+    void servesOnlyTheFilterOfAReverseLookupFromTheAddressIndex() {
+        register(node("plain").address("10.9.0.1"));
+        register(node("mapped").address("::FFFF:a09:1"));
+        register(node("long").address("2001:0DB8:0:0:0:0:0:1"));
+        register(node("similar").address("2001:db8:1::"));
+
+        assertThat(nodesMatching(NodeAddressFilter.of("10.9.0.1"))).containsExactly("mapped", "plain");
+        assertThat(nodesMatching(NodeAddressFilter.of("10.9.0.2"))).isEmpty();
+        // Only a scan lets the filter see the similar address.
+        String filter = NodeAddressFilter.of("2001:db8::1");
+        assertThat(nodesMatching(filter)).containsExactly("long");
+        assertThat(nodesMatching(filter + " or Node == plain")).containsExactly("long", "plain", "similar");
+    }
+
+    private List<String> nodesMatching(String filter) {
+        DCSpecificRequest request = new DCSpecificRequest(
+                "",
+                null,
+                QuerySourceCodec.ZERO,
+                "",
+                new QueryOptionsBuilder().filter(filter).build());
+        return server.call(CatalogMethods.LIST_NODES, request).nodes().stream()
+                .map(Node::node)
+                .toList();
     }
 }

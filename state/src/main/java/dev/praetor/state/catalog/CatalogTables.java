@@ -4,6 +4,7 @@ import dev.praetor.model.agentless.Agentless;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckCodec;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeAddressFilter;
 import dev.praetor.model.catalog.NodeCodec;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.feature.Feature;
@@ -33,6 +34,12 @@ public final class CatalogTables {
     public static final Index<Node> NODES_BY_ID =
             NODES.index(node -> node.id().isEmpty() ? null : idKey(Scope.LOCAL, node.id()));
 
+    /** Nodes by the {@linkplain #addressKey hash} of their address, then by name. */
+    static final Index<Node> NODES_BY_ADDRESS =
+            NODES.unmeteredIndex(node -> addressKey(Scope.LOCAL, NodeAddressFilter.canonical(node.address()))
+                    .name(node.node())
+                    .build());
+
     public static final Table<ServiceInstance> SERVICES = new Table<>(
                     5,
                     "services",
@@ -50,6 +57,17 @@ public final class CatalogTables {
     public static final Index<ServiceInstance> SERVICES_BY_DESTINATION = SERVICES.index(instance -> {
         String destination = destination(instance.service());
         return destination.isEmpty() ? null : instanceKey(destination, instance);
+    });
+
+    /** Instances that have their own address, by its {@linkplain #addressKey hash}, then by node and ID. */
+    static final Index<ServiceInstance> SERVICES_BY_ADDRESS = SERVICES.unmeteredIndex(instance -> {
+        NodeService service = instance.service();
+        return service.address().isEmpty()
+                ? null
+                : addressKey(Scope.LOCAL, service.address())
+                        .name(instance.node())
+                        .name(service.id())
+                        .build();
     });
 
     public static final Table<HealthCheck> CHECKS = new Table<>(
@@ -119,6 +137,11 @@ public final class CatalogTables {
         return new KeyBuilder(scope)
                 .raw(Names.lower(id.replace("-", "")).getBytes(StandardCharsets.UTF_8))
                 .build();
+    }
+
+    /** Starts a key with the hash of an address, which can have any length. Readers must compare the addresses. */
+    static KeyBuilder addressKey(Scope scope, String address) {
+        return new KeyBuilder(scope).number(address.hashCode());
     }
 
     public static byte[] serviceKey(String node, String id) {

@@ -10,17 +10,15 @@ import dev.praetor.state.table.TableVersion;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Lists the instances with a given service address, sorted by node and ID. Scans all instances, because reverse lookups
- * are too rare to justify an index.
- */
+/** Lists the instances with a given service address, sorted by node and ID. An empty address matches none. */
 public record ListInstancesAtAddress(Scope scope, String address) implements Query<List<ServiceNode>> {
 
     @Override
     public Indexed<List<ServiceNode>> run(StateSnapshot snapshot) {
         TableVersion<ServiceInstance> services = snapshot.table(CatalogTables.SERVICES);
         List<ServiceNode> found = new ArrayList<>();
-        services.rows().prefix(scope.prefix()).toList().forEach(instance -> {
+        byte[] prefix = CatalogTables.addressKey(scope, address).build();
+        services.rows(CatalogTables.SERVICES_BY_ADDRESS).prefix(prefix).toList().forEach(instance -> {
             if (instance.service().address().equals(address)) {
                 found.add(Instances.withNode(snapshot, scope, instance));
             }

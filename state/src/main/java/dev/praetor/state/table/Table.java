@@ -52,9 +52,17 @@ public final class Table<R> {
 
     /** Declares a secondary index. Call this only while declaring the table. */
     public Index<R> index(Function<R, byte @Nullable []> indexKey) {
-        Index<R> index = new Index<>(indexes.size(), indexKey);
-        indexes.add(index);
-        return index;
+        indexes.add(new Index<>(indexes.size(), indexKey, true));
+        return indexes.getLast();
+    }
+
+    /**
+     * Like {@link #index}, but outside the store quota, so that adding it to a released table cannot fill a store during an
+     * upgrade. Its keys may be only a few bytes longer than the primary keys, which the quota bounds.
+     */
+    public Index<R> unmeteredIndex(Function<R, byte @Nullable []> indexKey) {
+        indexes.add(new Index<>(indexes.size(), indexKey, false));
+        return indexes.getLast();
     }
 
     /**

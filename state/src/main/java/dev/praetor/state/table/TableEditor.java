@@ -43,7 +43,7 @@ public final class TableEditor<R> implements TableReader<R> {
             ArtEditor<R> indexEditor = indexes.get(each.position());
             byte[] keyAfter = each.key(row);
             byte[] keyBefore = before == null ? null : each.key(before);
-            heapBytes += indexBytes(keyAfter) - indexBytes(keyBefore);
+            heapBytes += each.heapBytes(keyAfter) - each.heapBytes(keyBefore);
             if (keyBefore != null && !Arrays.equals(keyBefore, keyAfter)) {
                 indexEditor.remove(keyBefore);
             }
@@ -74,16 +74,12 @@ public final class TableEditor<R> implements TableReader<R> {
         heapBytes -= HeapSize.of(before) + table.keyBytes(key);
         for (Index<R> each : table.indexes()) {
             byte[] keyBefore = each.key(before);
-            heapBytes -= indexBytes(keyBefore);
+            heapBytes -= each.heapBytes(keyBefore);
             if (keyBefore != null) {
                 indexes.get(each.position()).remove(keyBefore);
             }
         }
         return before;
-    }
-
-    private static long indexBytes(byte @Nullable [] key) {
-        return key == null ? 0 : HeapSize.TREE_ENTRY + key.length;
     }
 
     /** Sets the index of the last change; for a restore. */

@@ -3,6 +3,7 @@ package dev.praetor.server.endpoint.catalog;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeAddressFilter;
 import dev.praetor.model.catalog.NodeSelectors;
 import dev.praetor.model.filter.Filter;
 import dev.praetor.model.request.DCSpecificRequest;
@@ -16,6 +17,7 @@ import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.ViewRule;
 import dev.praetor.server.watch.Watches;
 import dev.praetor.state.catalog.ListNodes;
+import dev.praetor.state.catalog.ListNodesAtAddress;
 import dev.praetor.state.table.Scope;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +31,12 @@ public record CatalogListNodes(Watches watches, DistanceSorter sorter)
 
     @Override
     public Reply<RpcResponse<IndexedNodes>> call(DCSpecificRequest request, Permissions permissions) {
+        Scope scope = Scope.ofPeer(request.peerName());
+        String address = NodeAddressFilter.addressIn(request.options().filter());
         return sorter.nearestFirst(
                 watches.read(
                         Read.listing(
-                                        new ListNodes(Scope.ofPeer(request.peerName())),
+                                        address == null ? new ListNodes(scope) : new ListNodesAtAddress(scope, address),
                                         new Matching(
                                                 Filters.orEmpty(request.nodeMetaFilters()),
                                                 Filters.expression(request.options(), NodeSelectors.ALL)),

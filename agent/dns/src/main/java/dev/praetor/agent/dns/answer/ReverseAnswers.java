@@ -9,12 +9,10 @@ import dev.praetor.agent.dns.message.ResponseCodes;
 import dev.praetor.agent.dns.message.UnwritableException;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.ServiceNode;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** Answers reverse lookups (semantics.md 10.10). Immutable and pure. */
@@ -62,25 +60,6 @@ public final class ReverseAnswers {
         byte[] bytes = Ip.parse(text.toString());
         // IPv4 addresses are valid only under in-addr.arpa.
         return bytes == null || bytes.length == 4 ? null : Ip.text(bytes);
-    }
-
-    /**
-     * Returns a filter expression that selects the candidates for {@link #nodeAt}, so that a server need not send all
-     * nodes. Every IPv6 notation of an address has the same nonzero groups, or ends with the same dotted quad.
-     */
-    public static String nodeFilter(String address) {
-        byte[] bytes = Objects.requireNonNull(Ip.parse(address));
-        StringJoiner groups = new StringJoiner(":[0:]*", "(?i)^[0:]*", "[0:]*$");
-        if (bytes.length == 4) {
-            groups.add("ffff");
-        }
-        ByteBuffer.wrap(bytes)
-                .asCharBuffer()
-                .chars()
-                .filter(group -> group != 0)
-                .forEach(group -> groups.add(Integer.toHexString(group)));
-        String quad = Ip.text(Arrays.copyOfRange(bytes, bytes.length - 4, bytes.length));
-        return "Address == `%s` or (`:` in Address and Address matches `%s|:%s$`)".formatted(address, groups, quad);
     }
 
     /** Returns the node with the given address in any notation, or {@code null}. */

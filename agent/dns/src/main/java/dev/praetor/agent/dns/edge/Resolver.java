@@ -23,6 +23,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeAddressFilter;
 import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.error.ErrorCode;
@@ -265,7 +266,7 @@ final class Resolver {
     }
 
     private Reply<Optional<Resolved>> findAddress(DnsQuestion question, String address) {
-        return reads.nodes(ReverseAnswers.nodeFilter(address)).then(candidates -> {
+        return reads.nodes(NodeAddressFilter.of(address)).then(candidates -> {
             Node node = ReverseAnswers.nodeAt(
                     address, Lists.orEmpty(candidates.value().nodes()));
             if (node != null) {
