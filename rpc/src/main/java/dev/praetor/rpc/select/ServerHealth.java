@@ -39,6 +39,17 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
             RandomGenerator random,
             Runnable onSwitch) {}
 
+    /** Why no server of the datacenter is usable. The package's design note has the rules. */
+    private enum Outage {
+        NONE,
+        LEADERLESS,
+        REFUSED,
+        SILENT,
+        UNREACHABLE
+    }
+
+    private record Verdict(Outage outage, long until) {}
+
     final Probe probe;
     private final ServerChoice servers;
     private final Logger log;
@@ -52,8 +63,7 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     /** When a search last got a response, or only refusals. */
     private long heardAt;
 
-    private volatile boolean silent;
-    private volatile long downUntil;
+    private volatile Verdict verdict = new Verdict(Outage.NONE, 0);
     private volatile long provenAt;
     private volatile boolean closed;
 
@@ -109,7 +119,23 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
 
     /** Returns whether the datacenter has just been found to be down, so that a retry would fail too. */
     public boolean isDown() {
-        return servers.current() == null || now() < downUntil;
+        Outage outage = outage();
+        return servers.current() == null || (outage != Outage.NONE && outage != Outage.LEADERLESS);
+    }
+
+    /** Returns whether no server has responded since rebalancing found none. As in Consul, requests then fail without dialing. */
+    public boolean isUnreachable() {
+        return outage() == Outage.UNREACHABLE;
+    }
+
+    /** Returns whether the local datacenter has had no leader for longer than an election takes. */
+    public boolean isLeaderless() {
+        return outage() == Outage.LEADERLESS && now() - provenAt >= ServerWatch.GONE.toNanos();
+    }
+
+    private Outage outage() {
+        Verdict last = verdict;
+        return now() < last.until() ? last.outage() : Outage.NONE;
     }
 
     /**
@@ -117,7 +143,8 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
      * be silent, only the probes are sent, so that its callers do not pile up.
      */
     public <T> Reply<T> failIfSilent(Supplier<Reply<T>> call) {
-        ServerAddress current = silent && isDown() && context.network() == Network.WAN ? servers.current() : null;
+        ServerAddress current =
+                outage() == Outage.SILENT && context.network() == Network.WAN ? servers.current() : null;
         if (current == null) {
             return endedByOutage.add(new SentCall<>(call.get(), false, false, null), 0, _ -> {});
         }
@@ -132,20 +159,47 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     /** Notes that a search got a response. Call on the serial executor. */
     void reached() {
         heardAt = now();
-        downUntil = 0;
+        if (outage() != Outage.LEADERLESS) {
+            verdict = new Verdict(Outage.NONE, 0);
+        }
     }
 
-    /** See {@link ServerWatch.Actions#down}. The verdict outlasts the next search. Call on the serial executor. */
+    /** Notes a sign of life from outside a search, such as a server that has joined. */
+    public void heard() {
+        execute(this::reached);
+    }
+
+    @Override
+    public void noneResponded() {
+        if (context.network() == Network.WAN) {
+            execute(() -> verdict = new Verdict(Outage.UNREACHABLE, ServerWatch.NEVER));
+        }
+    }
+
+    /** See {@link ServerWatch.Actions#leaderless}. Call on the serial executor. */
+    void leaderless() {
+        if (context.network() == Network.LAN) {
+            found(Outage.LEADERLESS);
+        }
+    }
+
+    /** Records a search's verdict, which outlasts the next search. */
+    private void found(Outage outage) {
+        if (!isUnreachable()) {
+            verdict = new Verdict(outage, now() + ServerWatch.GONE.toNanos());
+        }
+    }
+
+    /** See {@link ServerWatch.Actions#down}. Call on the serial executor. */
     void down(String datacenter, boolean foundSilent) {
         // Only a response ends a silence. A probe also fails when the dial that it has joined times out.
-        boolean isSilent = foundSilent || (silent && now() < downUntil);
+        boolean isSilent = foundSilent || outage() == Outage.SILENT;
         if (!isSilent) {
             heardAt = now();
         } else if (now() - Math.max(heardAt, provenAt) < ServerWatch.GONE.toNanos()) {
             return;
         }
-        silent = isSilent;
-        downUntil = now() + ServerWatch.GONE.toNanos();
+        found(isSilent ? Outage.SILENT : Outage.REFUSED);
         if (isSilent) {
             endedByOutage.failUnrepeatable(silence(datacenter));
         }
@@ -170,6 +224,7 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     /** Rebalances, unless the server has lost the leader. */
     @Override
     public void prefer(ServerAddress server) {
+        heard();
         if (!server.equals(servers.current())) {
             probe.examine(server, true, (shown, _) -> {
                 if (shown == Condition.USABLE) {

@@ -65,6 +65,9 @@ final class ServerWatch {
 
         /** Reports that every probe has failed, or else that the servers have been {@code silent} for {@link #GONE}. */
         void down(boolean silent);
+
+        /** Reports that servers respond, but that none has been usable for {@link #GONE}. */
+        void leaderless();
     }
 
     /**
@@ -219,6 +222,8 @@ final class ServerWatch {
             boolean lasts = failedRounds > 0 && now - suspectedAt >= GONE.toNanos();
             if (!anyResponded() && (round.openProbes == 0 || lasts)) {
                 actions.down(round.openProbes > 0);
+            } else if (lasts) {
+                actions.leaderless();
             }
             distrust(now);
             return;

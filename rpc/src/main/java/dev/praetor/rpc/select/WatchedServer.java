@@ -189,6 +189,11 @@ final class WatchedServer {
         }
 
         @Override
+        public void leaderless() {
+            health.leaderless();
+        }
+
+        @Override
         public void reached(boolean any) {
             if (any) {
                 health.reached();

@@ -45,8 +45,17 @@
  * <h2>Outages</h2>
  *
  * Some callers have a fallback: a token lookup has the down policy, and a prepared query has its next target. One server's failure
- * must not trigger the fallback, but a real outage must do so promptly. A datacenter is <em>down</em> when every probe of a search
- * has failed, or when repeated searches get no response for seven seconds. A slow handshake is therefore no outage.
+ * must not trigger the fallback, but a real outage must do so promptly. {@code ServerHealth} keeps one verdict:
+ *
+ * <pre>
+ * REFUSED      every probe of a search has failed                 such calls are not retried
+ * SILENT       searches have had no response for seven seconds    their reads also stop waiting
+ * UNREACHABLE  no remote server responded to rebalancing          all calls fail without dialing, as in Consul
+ * LEADERLESS   no local server has been usable for seven seconds  token lookups do not wait for an election
+ * </pre>
+ *
+ * A slow handshake or an ordinary election is therefore no outage. Any response ends the first three, and one from the leader
+ * ends the last. A search's verdict also expires after seven seconds.
  *
  * <h2>Why it causes no stampede</h2>
  *

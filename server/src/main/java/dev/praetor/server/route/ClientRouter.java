@@ -2,6 +2,7 @@ package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
@@ -48,6 +49,9 @@ public record ClientRouter(ServerClient servers, LeaderHold hold) implements Rou
             Supplier<Reply<RpcResponse<R>>> send = () -> hold.call(
                     false, () -> servers.call(method, request, caller, this).otherwise(giveUp));
             QueryOptions options = method.routing().optionsOf(request);
+            if (options != null && !options.allowStale() && health.isLeaderless()) {
+                return Reply.failed(new RpcException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER));
+            }
             return options == null || options.minQueryIndex() != 0
                     ? send.get()
                     : health.failIfSilent(send).otherwise(ServerClient::abandoned);

@@ -86,7 +86,12 @@ public final class DatacenterRoutes implements DatacenterCalls, PoolListener, Au
         DatacenterRoutes routes =
                 new DatacenterRoutes(local, () -> new RemoteDatacenter(probe, context, routing), links.snapshots());
         ServerRebalancer rebalancer = new ServerRebalancer(
-                () -> List.copyOf(routes.others.values()), probe::ping, context.timers(), context.random());
+                () -> routes.others.values().stream()
+                        .map(remote -> remote.health)
+                        .toList(),
+                probe::ping,
+                context.timers(),
+                context.random());
         routes.stop = () -> {
             rebalancer.close();
             hold.close();
@@ -135,7 +140,7 @@ public final class DatacenterRoutes implements DatacenterCalls, PoolListener, Au
         if (remote == null) {
             throw new RpcException(ErrorCode.NO_PATH_TO_DATACENTER, NO_PATH);
         }
-        if (remote.isUnreachable()) {
+        if (remote.health.isUnreachable()) {
             throw new RpcException("Remote DC has no server currently reachable");
         }
         return remote;
@@ -169,7 +174,7 @@ public final class DatacenterRoutes implements DatacenterCalls, PoolListener, Au
     public SnapshotService snapshots(String datacenter, Executor threads) {
         RemoteDatacenter remote = others.get(datacenter);
         // As in Consul, an unreachable datacenter is reported like an unknown one. The local one is never known.
-        Destination servers = servers(remote != null && remote.isUnreachable() ? local : datacenter);
+        Destination servers = servers(remote != null && remote.health.isUnreachable() ? local : datacenter);
         return new DatacenterSnapshots(new SnapshotClient(servers, dialer, threads));
     }
 

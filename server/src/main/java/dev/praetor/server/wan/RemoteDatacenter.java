@@ -3,10 +3,8 @@ package dev.praetor.server.wan;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
 import dev.praetor.protocol.Router;
-import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.select.Probe;
 import dev.praetor.rpc.select.ServerHealth;
-import dev.praetor.rpc.select.ServerRebalancer;
 import dev.praetor.server.members.GossipServers;
 import dev.praetor.server.members.ServerMember;
 import java.util.List;
@@ -15,11 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Another datacenter's servers, with their selector and router. Thread-safe. */
-final class RemoteDatacenter implements ServerRebalancer.Servers {
+final class RemoteDatacenter {
     final ServerHealth health;
     final Router router;
     private final Map<String, ServerMember> members = new ConcurrentHashMap<>();
-    private volatile boolean unreachable;
 
     RemoteDatacenter(Probe probe, ServerHealth.Context context, Function<ServerHealth, Router> routing) {
         health = new ServerHealth(
@@ -42,32 +39,11 @@ final class RemoteDatacenter implements ServerRebalancer.Servers {
         switch (kind) {
             case JOINED, UPDATED -> {
                 members.put(server.name(), server);
-                unreachable = false;
+                health.heard();
             }
             case FAILED -> members.replace(server.name(), server);
             case LEFT, REAPED -> members.remove(server.name());
         }
         return !members.isEmpty();
-    }
-
-    /** Returns whether no server responds to rebalancing. As in Consul, requests then fail without dialing. */
-    boolean isUnreachable() {
-        return unreachable;
-    }
-
-    @Override
-    public List<ServerAddress> shuffled() {
-        return health.shuffled();
-    }
-
-    @Override
-    public void prefer(ServerAddress server) {
-        unreachable = false;
-        health.prefer(server);
-    }
-
-    @Override
-    public void noneResponded() {
-        unreachable = true;
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.agent.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.agent.client.SimulatedServers.Fault;
@@ -250,5 +251,19 @@ class RemoteDatacenterTest {
     @Test
     void ignoresLocalServers() {
         assertThat(routesOf("dc1").names()).isEmpty();
+    }
+
+    @Test
+    void aProbesResponseEndsTheOutageThatRebalancingFound() {
+        servers.injectEverywhere(Fault.CRASHED);
+        advance(180_000);
+        dc1.failed(first, "KVS.Get", "EOF");
+        advance(8000);
+        assertThatThrownBy(dc1::server).hasMessage("Remote DC has no server currently reachable");
+
+        servers.injectEverywhere(Fault.NONE);
+        dc1.failed(first, "KVS.Get", "EOF");
+        advance(1000);
+        assertThatCode(dc1::server).doesNotThrowAnyException();
     }
 }

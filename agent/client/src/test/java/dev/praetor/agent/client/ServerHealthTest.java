@@ -455,4 +455,25 @@ class ServerHealthTest {
         // Shorter than the 20 s after which a session with the shortest TTL ends, even with a renewal every 5 s.
         assertThat(reads).allSatisfy(call -> assertThat(call.took).isLessThan(Duration.ofSeconds(14)));
     }
+
+    @Test
+    void aTokenLookupWaitsForAnElectionButNotForALostQuorum() {
+        servers.injectEverywhere(Fault.LEADERLESS);
+        watch(agent, true, Duration.ofMinutes(5));
+        advance(5000);
+        assertThat(lookUpToken().outcome).isEqualTo("waiting");
+        advance(10_000);
+        for (int second = 0; second < 30; second++) {
+            assertThat(lookUpToken().outcome).isEqualTo("No cluster leader");
+            assertThat(agent.health.isDown()).isFalse();
+            advance(1000);
+        }
+
+        servers.injectEverywhere(Fault.NONE);
+        read(agent);
+        advance(100);
+        Call lookup = lookUpToken();
+        advance(100);
+        assertThat(lookup.outcome).isEqualTo("ok");
+    }
 }
