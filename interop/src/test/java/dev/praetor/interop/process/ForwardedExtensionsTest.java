@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,12 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class ForwardedExtensionsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final String COUNT_RPCS =
+            "telemetry { prometheus_retention_time = \"1h\", prefix_filter = [\"+consul.rpc.server.call\"] }";
 
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void workThroughAClientAgentInBothDatacenters(@TempDir Path directory) throws Exception {
-        try (TestAgent local = TestAgent.start(directory, List.of("-dev", "-node=s1"));
-                TestAgent _ = TestAgent.start(
+        try (TestAgent local = TestAgent.start(directory, List.of("-dev", "-node=s1", "-hcl=" + COUNT_RPCS));
+                TestAgent remote = TestAgent.start(
                         directory,
                         List.of("-dev", "-node=s2", "-datacenter=dc2", "-retry-join-wan=" + local.wanAddress()));
                 TestAgent client = TestAgent.start(
@@ -42,7 +45,47 @@ final class ForwardedExtensionsTest {
                     .until(() -> client.get("/v1/catalog/nodes?dc=dc2").statusCode() == 200);
             check(client, "dc=dc1");
             check(client, "dc=dc2");
+            checkStreamsShareOneQuery(client, local);
+
+            assertThat(header(client.get("/v1/operator/usage?global"), "X-Praetor-Omitted-Datacenters"))
+                    .isEmpty();
+            remote.kill();
+            assertThat(header(client.get("/v1/operator/usage?global"), "X-Praetor-Omitted-Datacenters"))
+                    .isEqualTo("dc2");
         }
+    }
+
+    private static void checkStreamsShareOneQuery(TestAgent client, TestAgent server) throws Exception {
+        HttpClient http = HttpClient.newHttpClient();
+        try {
+            List<Iterator<String>> streams = new ArrayList<>();
+            for (int count = 0; count < 20; count++) {
+                streams.add(data(stream(http, client, "/v1/health/service/shared")));
+                streams.getLast().next();
+            }
+            long before = followCalls(server);
+            for (int change = 0; change < 10; change++) {
+                String node = "shared" + change;
+                server.put("/v1/catalog/register", """
+                    {"Node": "%s", "Address": "10.0.0.1", "Service": {"Service": "shared"}}
+                    """.formatted(node));
+                streams.forEach(events -> assertThat(events.next()).contains(node));
+            }
+            // One per change, and those that opening or closing a stream has interrupted. Separate queries would take
+            // 200.
+            assertThat(followCalls(server) - before).isBetween(1L, 40L);
+        } finally {
+            http.shutdownNow();
+        }
+    }
+
+    private static long followCalls(TestAgent server) {
+        return server.get("/v1/agent/metrics?format=prometheus")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("consul_rpc_server_call_count") && line.contains("Praetor.Follow"))
+                .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
     }
 
     private static void check(TestAgent client, String dc) throws Exception {

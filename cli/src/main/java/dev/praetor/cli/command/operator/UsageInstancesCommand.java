@@ -49,6 +49,12 @@ public final class UsageInstancesCommand implements Command {
             if (!format.printJson(usage, terminal)) {
                 terminal.out().print(text(usage));
             }
+            String omitted = response.headers().get("x-praetor-omitted-datacenters");
+            if (omitted != null) {
+                terminal.error()
+                        .println("Warning: the counts omit datacenters that are unreachable or denied the request: "
+                                + omitted);
+            }
             return 0;
         } catch (ClientException e) {
             return terminal.fail("Error fetching usage information: " + e.getMessage());

@@ -237,6 +237,11 @@ class OperatorCommandsTest {
                         "\nDatacenter      Type              Service instances\ndc1             api-gateway       0\n")
                 .endsWith("\n" + " ".repeat(34) + "\nTotal" + " ".repeat(29) + "2\n");
         assertThat(agent.lastRequest()).isEqualTo("GET /v1/operator/usage?global=");
+        agent.withHeader("X-Praetor-Omitted-Datacenters", "dc3");
+        assertThat(agent.run("operator", "usage", "instances", "-all-datacenters")
+                        .error())
+                .startsWith("Warning: the counts omit")
+                .endsWith(": dc3\n");
         assertThat(agent.run("operator", "usage", "instances", "-billable", "-connect")
                         .error())
                 .isEqualTo("Cannot specify both -billable and -connect flags\n");

@@ -11,11 +11,15 @@ import dev.praetor.model.operator.OperatorUsageRequest;
 import dev.praetor.model.operator.Usage;
 import dev.praetor.model.operator.UsageCodec;
 import dev.praetor.model.request.DCSpecificRequest;
+import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsCodec;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.wire.JsonWriter;
+import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.OperatorMethods;
+import java.util.List;
 
 /** {@code GET /v1/operator/usage}: catalog usage counts (http-api.md row 118). Ignores the requested datacenter. */
 record UsageRead(Api api) implements Handler {
@@ -28,8 +32,26 @@ record UsageRead(Api api) implements Handler {
         OperatorUsageRequest call = new OperatorUsageRequest(
                 new DCSpecificRequest(api.datacenter(), null, QuerySourceCodec.ZERO, "", options),
                 request.parameters().has("global"));
-        return QueryMetaHeaders.onFailure(
-                api.call(OperatorMethods.USAGE, call, request).map(response -> response(response.value(), options)));
+        return QueryMetaHeaders.onFailure(api.call(OperatorMethods.USAGE, call, request)
+                .then(usage -> {
+                    Response response = response(usage.value(), options);
+                    return call.global() ? withOmitted(response, usage.value(), request) : Reply.of(response);
+                }));
+    }
+
+    /** Names the datacenters that a server has skipped, because Consul's body has no field for them. */
+    private Reply<Response> withOmitted(Response response, Usage usage, Request request) {
+        return api.call(CatalogMethods.LIST_DATACENTERS, new DatacentersRequest(QueryOptionsCodec.ZERO), request)
+                .map(known -> {
+                    List<String> omitted = known.value().stream()
+                            .filter(name ->
+                                    usage.usage() == null || !usage.usage().containsKey(name))
+                            .sorted()
+                            .toList();
+                    return omitted.isEmpty()
+                            ? response
+                            : response.with("X-Praetor-Omitted-Datacenters", String.join(",", omitted));
+                });
     }
 
     private static Response response(Usage usage, QueryOptions options) {
