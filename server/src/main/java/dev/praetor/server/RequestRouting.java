@@ -249,7 +249,7 @@ final class RequestRouting implements Router, AutoCloseable {
                         .summary());
         SnapshotService routed = new RoutedSnapshots(
                 placement,
-                new GuardedSnapshots(local, this::snapshotPermissions),
+                new GuardedSnapshots(local, tokens, this::snapshotPermissions),
                 links == null || leader == null ? local : new SnapshotClient(leader, links.snapshots(), executor),
                 datacenter -> datacenters.snapshots(datacenter, executor));
         return relay == null ? routed : relay.snapshots(routed);

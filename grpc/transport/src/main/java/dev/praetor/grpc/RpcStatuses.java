@@ -26,7 +26,7 @@ public final class RpcStatuses {
             case ROOT_TOKEN -> Code.UNAUTHENTICATED;
             case PERMISSION_DENIED -> Code.PERMISSION_DENIED;
             case RATE_LIMITED, LEADER_RATE_LIMITED, STORE_FULL -> Code.RESOURCE_EXHAUSTED;
-            case NO_LEADER -> Code.UNAVAILABLE;
+            case NO_LEADER, TOKEN_UNVERIFIED -> Code.UNAVAILABLE;
             case NO_PATH_TO_DATACENTER -> Code.NOT_FOUND;
             default -> error.isAclNotFound() ? Code.UNAUTHENTICATED : Code.UNKNOWN;
         };

@@ -162,7 +162,7 @@ public final class Standby implements Relay {
 
     @Override
     public TokenResolver tokens(TokenResolver local, Router router) {
-        AclCalls lookups = new AclCalls(new TokenLookups(router, requests), datacenter, datacenter, tools.blocking());
+        AclCalls lookups = new AclCalls(router, datacenter, datacenter, tools.blocking());
         return new SwitchedTokens(
                 new ConsulServerToken(
                         local, () -> Objects.requireNonNull(barrier).snapshot()),

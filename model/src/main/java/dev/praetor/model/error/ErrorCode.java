@@ -44,6 +44,8 @@ public enum ErrorCode {
 
     PERMISSION_DENIED("Permission denied*"),
     AUTH_METHOD_NOT_FOUND("ACL not found: auth method *"),
+    /** A server lacks the request's token, which may be new or deleted. The request had no effect, and can be retried. */
+    TOKEN_UNVERIFIED(ErrorMessages.TOKEN_UNVERIFIED),
     /** The request's own token is unknown. */
     TOKEN_NOT_FOUND("ACL not found*", "token has expired: ACL not found"),
     /** The request names an ACL object that does not exist. */
@@ -149,5 +151,15 @@ public enum ErrorCode {
     /** Returns whether ACLs rejected the request, which is status 403 over HTTP. */
     public boolean isDenial() {
         return this == PERMISSION_DENIED || isAclNotFound();
+    }
+
+    /** Returns whether a server lacks the token. It may have been deleted, so nothing that was cached for it may be used. */
+    public boolean isTokenMissing() {
+        return this == TOKEN_UNVERIFIED || isAclNotFound();
+    }
+
+    /** Returns whether a cached response to the request must be discarded. */
+    public boolean revokesAccess() {
+        return this == PERMISSION_DENIED || isTokenMissing();
     }
 }

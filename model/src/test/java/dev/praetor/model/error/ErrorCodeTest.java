@@ -74,4 +74,14 @@ class ErrorCodeTest {
         assertThat(HistoryException.parse(message).status()).isEqualTo(503);
         assertThat(HistoryException.parse(PeeringErrors.invalidName(message))).isNull();
     }
+
+    @Test
+    void anUnverifiedTokenIsADenialOnlyForOlderAgents() {
+        ErrorCode code = ErrorCode.parse(ErrorMessages.FORWARDED + ErrorMessages.TOKEN_UNVERIFIED);
+        assertThat(code).isEqualTo(ErrorCode.TOKEN_UNVERIFIED);
+        assertThat(code.isDenial()).isFalse();
+        assertThat(ErrorMessages.TOKEN_UNVERIFIED)
+                .as("matched by Consul and by 0.6")
+                .startsWith("ACL not found");
+    }
 }

@@ -2,6 +2,7 @@ package dev.praetor.protocol.auth;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.protocol.RpcException;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,18 @@ public interface TokenResolver {
 
     /**
      * Resolves a token asynchronously. Returns {@code null} if {@link #of} is already up to date. The reply fails like
-     * {@link #of}.
+     * {@link #of}, or with {@link #unverified}.
      */
     default @Nullable Reply<Permissions> resolveAsync(String token) {
         return null;
+    }
+
+    /** Resolves a token, and waits for another server if necessary. */
+    default Reply<Permissions> resolve(String token) {
+        return Reply.defer(() -> {
+            Reply<Permissions> pending = resolveAsync(token);
+            return pending == null ? Reply.of(of(token)) : pending;
+        });
     }
 
     /**
@@ -39,5 +48,10 @@ public interface TokenResolver {
             case "allow", "deny", "manage" -> new RpcException(ErrorCode.ROOT_TOKEN, "Cannot resolve root ACL");
             default -> new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found");
         };
+    }
+
+    /** Returns the error for a secret that this server lacks, but that the leader may know. */
+    static RpcException unverified() {
+        return new RpcException(ErrorCode.TOKEN_UNVERIFIED, ErrorMessages.TOKEN_UNVERIFIED);
     }
 }

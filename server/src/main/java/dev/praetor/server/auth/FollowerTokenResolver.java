@@ -9,6 +9,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.state.acl.Builtin;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -16,14 +17,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets a new token work at once on a follower. The leader acknowledges a write before the followers apply it, so a
  * client can present a token that this server does not have yet. If the leader knows such a token, the request waits
- * until it is replicated. Permissions always come from the local state. Thread-safe.
+ * until it is replicated. Permissions always come from the local state.
+ *
+ * <p>Only the leader can tell that a token does not exist. Without its response, a missing token is
+ * {@linkplain TokenResolver#unverified unverified}. A denial would be wrong, because clients take it as final. So would an
+ * ordinary error, because an agent would apply its down policy to a token that may have been deleted. Thread-safe.
  */
 public final class FollowerTokenResolver implements TokenResolver {
 
-    /**
-     * Requests beyond this many are served from the local state immediately, so that invalid tokens cannot flood the
-     * leader.
-     */
+    /** Requests beyond this many fail at once, so that invalid tokens cannot flood the leader. */
     static final int MAX_LOOKUPS = 256;
 
     /** Secrets created through the API are UUIDs. */
@@ -42,8 +44,8 @@ public final class FollowerTokenResolver implements TokenResolver {
     /** The leader, as seen from this server. */
     public interface Leader {
 
-        /** Whether another server is the leader. */
-        boolean isRemote();
+        /** Whether this server has every token, because it is the leader or belongs to no cluster. */
+        boolean isLocal();
 
         /** Whether this server waits for the leader's data in a repair, so that a missing token proves nothing. */
         boolean isRepairing();
@@ -68,27 +70,37 @@ public final class FollowerTokenResolver implements TokenResolver {
 
     @Override
     public @Nullable Reply<Permissions> resolveAsync(String token) {
-        if (!mayBeReplicating(token) || !lookups.tryAcquire()) {
+        if (!mayBeReplicating(token)) {
             return null;
+        }
+        if (!lookups.tryAcquire()) {
+            return Reply.failed(TokenResolver.unverified());
         }
         PendingReply<Permissions> permissions = new PendingReply<>();
         leader.find(token).whenDone(outcome -> {
-            if (outcome instanceof Outcome.Success<?>) {
+            if (!(outcome instanceof Outcome.Failure<?>(Throwable cause))) {
                 await(token, 1, permissions);
+            } else if (ErrorCode.of(cause).isAclNotFound() || !mayBeReplicating(token) || leader.isRepairing()) {
+                finish(token, permissions);
             } else {
-                resolve(token, permissions);
+                lookups.release();
+                permissions.fail(TokenResolver.unverified());
             }
         });
         return permissions;
     }
 
     private boolean mayBeReplicating(String token) {
-        return !token.isEmpty() && token.length() <= MAX_SECRET_LENGTH && leader.isRemote() && !local.has(token);
+        return !token.isEmpty()
+                && !token.equals(Builtin.ANONYMOUS_SECRET)
+                && token.length() <= MAX_SECRET_LENGTH
+                && !leader.isLocal()
+                && !local.has(token);
     }
 
     private void await(String token, int attempt, PendingReply<Permissions> permissions) {
         if (local.has(token) || (attempt > MAX_WAITS && leader.isRepairing())) {
-            resolve(token, permissions);
+            finish(token, permissions);
         } else if (attempt > MAX_WAITS) {
             lookups.release();
             permissions.fail(new RpcException(
@@ -98,7 +110,7 @@ public final class FollowerTokenResolver implements TokenResolver {
         }
     }
 
-    private void resolve(String token, PendingReply<Permissions> permissions) {
+    private void finish(String token, PendingReply<Permissions> permissions) {
         lookups.release();
         try {
             permissions.succeed(of(token));

@@ -106,7 +106,7 @@ public final class StreamTokens {
 
     private void check(String token) {
         if (resolving.add(token)) {
-            resolve(token).whenDone(outcome -> {
+            tokens.resolve(token).whenDone(outcome -> {
                 resolving.remove(token);
                 streamsOf(token).forEach(held -> Tasks.run("stream_token_check", () -> check(held, outcome)));
             });
@@ -121,15 +121,6 @@ public final class StreamTokens {
         if (!(outcome instanceof Outcome.Success<Permissions>(Permissions current)
                 && current.authorizer().equals(held.permissions().authorizer()))) {
             held.recheck();
-        }
-    }
-
-    private Reply<Permissions> resolve(String token) {
-        try {
-            Reply<Permissions> remote = tokens.resolveAsync(token);
-            return remote == null ? Reply.of(tokens.of(token)) : remote;
-        } catch (RuntimeException failure) {
-            return Reply.failed(failure);
         }
     }
 

@@ -118,11 +118,7 @@ record HeartbeatTokens(ServerContext context, VerifiedAgents verified, Supplier<
     }
 
     private Reply<Permissions> resolve(HeartbeatRequest request) {
-        String token = request.writeRequest().token();
-        return Reply.defer(() -> {
-            Reply<Permissions> pending = context.tokens().resolveAsync(token);
-            return pending == null ? Reply.of(context.tokens().of(token)) : pending;
-        });
+        return context.tokens().resolve(request.writeRequest().token());
     }
 
     private void require(Permissions permissions, HeartbeatRequest request) {

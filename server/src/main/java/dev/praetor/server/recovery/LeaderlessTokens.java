@@ -2,12 +2,14 @@ package dev.praetor.server.recovery;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.QuorumRecovery;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.auth.StateTokenResolver;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.state.StateSnapshot;
@@ -49,12 +51,12 @@ record LeaderlessTokens(ServerContext context, boolean migrating) {
         return migrating && (stored == null || stored.isIn(MigrationRecord.STANDBY));
     }
 
+    /** No leader may ever return to verify a missing token, so the local state decides. */
     private Reply<Permissions> resolve(String token) {
-        try {
-            Reply<Permissions> pending = context.tokens().resolveAsync(token);
-            return pending == null ? Reply.of(context.tokens().of(token)) : pending;
-        } catch (RpcException | TryAgainException rejected) {
-            return Reply.failed(RpcException.from(rejected));
-        }
+        return context.tokens()
+                .resolve(token)
+                .otherwise(cause -> ErrorCode.of(cause) == ErrorCode.TOKEN_UNVERIFIED
+                        ? Reply.failed(TokenResolver.unknown(token))
+                        : Reply.failed(cause instanceof TryAgainException ? RpcException.from(cause) : cause));
     }
 }

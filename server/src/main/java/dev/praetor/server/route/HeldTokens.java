@@ -18,7 +18,7 @@ public record HeldTokens(TokenResolver tokens, LeaderHold hold, BooleanSupplier 
 
     public Reply<Permissions> of(String token) {
         if (hold.canServe(true) || !inCluster.getAsBoolean()) {
-            return resolve(token);
+            return tokens.resolve(token);
         }
         return attempt(token)
                 .otherwise(cause ->
@@ -27,17 +27,10 @@ public record HeldTokens(TokenResolver tokens, LeaderHold hold, BooleanSupplier 
 
     private Reply<Permissions> attempt(String token) {
         boolean caughtUp = hold.canServe(true);
-        return resolve(token)
+        return tokens.resolve(token)
                 .otherwise(cause -> Reply.failed(
-                        !caughtUp && ErrorCode.of(cause).isAclNotFound()
+                        !caughtUp && ErrorCode.of(cause).isTokenMissing()
                                 ? new TryAgainException(ErrorCode.NO_LEADER, LeaderHold.NO_LEADER)
                                 : cause));
-    }
-
-    private Reply<Permissions> resolve(String token) {
-        return Reply.defer(() -> {
-            Reply<Permissions> requested = tokens.resolveAsync(token);
-            return requested == null ? Reply.of(tokens.of(token)) : requested;
-        });
     }
 }

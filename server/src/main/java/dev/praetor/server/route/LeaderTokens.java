@@ -2,6 +2,7 @@ package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.Leadership;
 import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -39,9 +40,11 @@ public final class LeaderTokens implements FollowerTokenResolver.Leader {
     }
 
     @Override
-    public boolean isRemote() {
-        String id = leader.consensus().leadership().leaderId();
-        return !id.isEmpty() && !id.equals(leader.self());
+    public boolean isLocal() {
+        Leadership leadership = leader.consensus().leadership();
+        return leadership.leading()
+                || (leadership.leaderId().isEmpty()
+                        && leader.consensus().members().isEmpty());
     }
 
     @Override

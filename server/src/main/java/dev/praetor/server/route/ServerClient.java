@@ -186,7 +186,9 @@ public final class ServerClient {
                             ? new Outcome.Failure<>(unknown(failed.getMessage()))
                             : toOutcome(method, outcome);
             if (outcome instanceof Outcome.Failure<byte[]>(Throwable cause)
-                    && !(cause instanceof RemoteException rejected && rejected.code() != ErrorCode.NO_LEADER)) {
+                    && !(cause instanceof RemoteException rejected
+                            && rejected.code() != ErrorCode.NO_LEADER
+                            && rejected.code() != ErrorCode.TOKEN_UNVERIFIED)) {
                 destination.failed(server, method.name(), String.valueOf(cause.getMessage()));
             }
             response.complete(result);

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower whose state lags behind that of the leader. */
 class FollowerTokenResolverTest {
@@ -30,13 +32,14 @@ class FollowerTokenResolverTest {
     private StateSnapshot replicated = acl.state();
     private boolean isFollower = true;
     private boolean isRepairing;
+    private String leaderError = "";
 
     private final FollowerTokenResolver resolver = new FollowerTokenResolver(
             new StateTokenResolver(() -> replicated, acl.server.clock, "dc1", false),
             new FollowerTokenResolver.Leader() {
                 @Override
-                public boolean isRemote() {
-                    return isFollower;
+                public boolean isLocal() {
+                    return !isFollower;
                 }
 
                 @Override
@@ -46,6 +49,9 @@ class FollowerTokenResolverTest {
 
                 @Override
                 public Reply<?> find(String secret) {
+                    if (!leaderError.isEmpty()) {
+                        return Reply.failed(RpcException.received(leaderError));
+                    }
                     return StateTokenResolver.has(acl.state(), secret)
                             ? Reply.done()
                             : Reply.failed(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
@@ -93,12 +99,30 @@ class FollowerTokenResolverTest {
         for (int count = 0; count < FollowerTokenResolver.MAX_LOOKUPS; count++) {
             resolver.resolveAsync(secret).whenDone(outcomes::add);
         }
-        assertThat(resolver.resolveAsync(secret)).isNull();
+        assertThat(errorOf(secret)).isEqualTo(ErrorCode.TOKEN_UNVERIFIED);
         acl.server.advance(Duration.ofSeconds(3));
         assertThat(outcomes).hasSize(FollowerTokenResolver.MAX_LOOKUPS).allMatch(Outcome.Failure.class::isInstance);
         assertThat(ErrorCode.of(((Outcome.Failure<Permissions>) outcomes.getFirst()).cause()))
                 .as("a token that the leader knows is not denied")
                 .isEqualTo(ErrorCode.NO_LEADER);
         assertThat(resolver.resolveAsync(secret)).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"No cluster leader", "i/o deadline reached", "RPC rate limit exceeded"})
+    void doesNotDenyATokenWithoutTheLeadersResponse(String error) {
+        leaderError = error;
+        assertThat(errorOf(acl.secret(""))).isEqualTo(ErrorCode.TOKEN_UNVERIFIED);
+        for (int count = 0; count < FollowerTokenResolver.MAX_LOOKUPS; count++) {
+            assertThat(errorOf("unknown")).isEqualTo(ErrorCode.TOKEN_UNVERIFIED);
+        }
+        leaderError = "";
+        assertThat(errorOf("unknown")).isEqualTo(ErrorCode.TOKEN_NOT_FOUND);
+    }
+
+    private ErrorCode errorOf(String secret) {
+        List<Outcome<Permissions>> done = new ArrayList<>();
+        resolver.resolve(secret).whenDone(done::add);
+        return ErrorCode.of(((Outcome.Failure<Permissions>) done.getFirst()).cause());
     }
 }

@@ -42,6 +42,6 @@ final class Freshness {
 
     /** Whether an error means that the token lacks read permission, so its cached response must be discarded. */
     static boolean revokesAccess(Throwable cause) {
-        return ErrorCode.of(cause).isDenial();
+        return ErrorCode.of(cause).revokesAccess();
     }
 }

@@ -7,6 +7,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The agent cache with a manual clock (semantics.md, end of section 1). The test query returns a single number, which
@@ -222,10 +225,11 @@ class AgentCacheTest {
         assertThat(read("a")).hasValue("pending");
     }
 
-    @Test
-    void discardsAResponseWhenTheTokenLosesAccess() {
+    @ParameterizedTest
+    @ValueSource(strings = {"ACL not found", ErrorMessages.TOKEN_UNVERIFIED})
+    void discardsAResponseWhenTheTokenLosesAccess(String error) {
         fill("a", 5);
-        router.last().fail("ACL not found");
+        router.last().fail(error);
         assertThat(cache.size()).isZero();
         assertThat(read("a")).hasValue("pending");
     }

@@ -75,7 +75,7 @@ final class CopyTokens {
             switch (outcome) {
                 case Outcome.Success<Permissions>(Permissions granted) -> compare(token, granted);
                 case Outcome.Failure<Permissions>(Throwable cause) -> {
-                    if (ErrorCode.of(cause).isDenial()) {
+                    if (ErrorCode.of(cause).revokesAccess()) {
                         forget(token);
                     }
                 }

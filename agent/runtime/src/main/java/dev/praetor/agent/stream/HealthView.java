@@ -270,7 +270,7 @@ final class HealthView {
     static boolean isTokenDenied(Status status) {
         return status.code() == Code.UNAUTHENTICATED
                 || status.code() == Code.PERMISSION_DENIED
-                || ErrorCode.parse(status.message()).isAclNotFound();
+                || ErrorCode.parse(status.message()).isTokenMissing();
     }
 
     @GuardedBy("this")

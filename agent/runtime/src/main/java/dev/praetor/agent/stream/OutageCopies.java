@@ -186,7 +186,7 @@ final class OutageCopies implements ObservedRouter.Observer, AutoCloseable {
     }
 
     private void failed(Subject key, Throwable cause) {
-        if (ErrorCode.of(cause).isAclNotFound()) {
+        if (ErrorCode.of(cause).isTokenMissing()) {
             forget(key.token());
         } else if (!ServerProbe.isUnanswered(cause) && ErrorCode.of(cause) != ErrorCode.RATE_LIMITED) {
             synchronized (this) {

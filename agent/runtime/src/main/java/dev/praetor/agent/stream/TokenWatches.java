@@ -88,7 +88,7 @@ final class TokenWatches {
 
         @Override
         public void failed(Throwable cause) {
-            end(ErrorCode.of(cause).isAclNotFound());
+            end(ErrorCode.of(cause).isTokenMissing());
         }
 
         private void end(boolean deleted) {

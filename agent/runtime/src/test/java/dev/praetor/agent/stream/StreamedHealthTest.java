@@ -20,7 +20,7 @@ import dev.praetor.grpc.http2.GrpcPort;
 import dev.praetor.grpc.registry.ServerMethods;
 import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.model.catalog.IndexedCheckServiceNodes;
-import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
@@ -261,14 +261,15 @@ final class StreamedHealthTest {
         assertThat(blocking.join()).isEqualTo(List.of("db1", "db2"));
     }
 
-    @Test
-    void dropsTheLastKnownInstancesWhenAServerRejectsTheToken() {
+    @ParameterizedTest
+    @ValueSource(strings = {"ACL not found", ErrorMessages.TOKEN_UNVERIFIED})
+    void dropsTheLastKnownInstancesWhenAServerRejectsTheToken(String error) {
         loseServers(subscribeToDb());
-        next(queries).reply().fail(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
+        next(queries).reply().fail(RpcException.received(error));
         await().atMost(TIMEOUT).until(() -> memory.reserved() == 0);
         CompletableFuture<Object> blocking = read("db", 1, false);
-        next(queries).reply().fail(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
-        assertThat(blocking.join()).isEqualTo("ACL not found");
+        next(queries).reply().fail(RpcException.received(error));
+        assertThat(blocking.join()).isEqualTo(error);
     }
 
     @Test

@@ -14,7 +14,8 @@ enum AgentError {
     /** The request had no effect. */
     NO_SERVERS("(?i)no known \\w+ servers"),
     NO_PATH_TO_DATACENTER("No path to datacenter$"),
-    ACL_NOT_FOUND("((Requested )?token (does not exist|has expired|not found in namespace [\\w-]+): )?ACL not found"),
+    ACL_NOT_FOUND("((Requested )?token (does not exist|has expired|not found in namespace [\\w-]+): )?ACL not found(?!"
+            + " locally)"),
     /** No server could resolve the token, so the agent applied its ACL down policy. The request had no effect. */
     ACL_UNAVAILABLE("Permission denied: token with AccessorID 'primary-dc-down' "),
     STALE_INDEX("(?s)failed to (set|delete) key \".*\", index is stale$"),
@@ -28,6 +29,7 @@ enum AgentError {
             "(node )?is not (the )?leader",
             "the leader's ",
             "not ready ",
+            "ACL not found locally",
             "the primary datacenter has not ",
             "please resubmit ",
             "(RPC )?rate limit ",

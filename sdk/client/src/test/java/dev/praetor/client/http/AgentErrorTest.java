@@ -53,4 +53,10 @@ class AgentErrorTest {
                         .isUnknownToken())
                 .isFalse();
     }
+
+    @Test
+    void unverifiedTokenIsAnOutage() {
+        assertThat(AgentError.parse("ACL not found locally, and the leader cannot verify the token; try again"))
+                .isEqualTo(AgentError.UNAVAILABLE);
+    }
 }

@@ -27,7 +27,7 @@ import java.util.function.Function;
 
 /**
  * The RPCs that resolve a token on remote servers (wire-rpc.md section 5, ACL). Each call authenticates with the token
- * being resolved. Calls fail with {@link RpcException} if a server rejects the token, and with
+ * being resolved. Calls fail with {@link RpcException} if a server rejects or lacks the token, and with
  * {@link AclUnavailableException} if no server responds.
  *
  * @param datacenter the caller's datacenter
@@ -70,14 +70,15 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
     }
 
     /**
-     * Reads from any server, but lets the leader confirm that a token is unknown, because a server with a hung disk or in an
-     * election can lack a new one. Without a leader the rejection stands, or the down policy could revive a revoked token.
+     * Reads from any server. If that server cannot verify the token, a default read follows, which waits for an election and
+     * moves to a better server. If that fails too, the token stays unverified, or the down policy could revive a deleted one.
      */
     private <Q, R> Reply<R> call(Method<Q, R> method, Function<QueryOptions, Q> request, String secret) {
         return send(method, request.apply(options(secret, true)), secret)
-                .otherwise(stale -> ErrorCode.of(stale).isAclNotFound()
+                .otherwise(stale -> ErrorCode.of(stale) == ErrorCode.TOKEN_UNVERIFIED
                         ? send(method, request.apply(options(secret, false)), secret)
-                                .otherwise(_ -> Reply.failed(stale))
+                                .otherwise(
+                                        cause -> Reply.failed(cause instanceof AclUnavailableException ? stale : cause))
                         : Reply.failed(stale));
     }
 
@@ -94,6 +95,9 @@ public record AclCalls(Router router, String datacenter, String targetDatacenter
 
     private static RuntimeException toException(Throwable cause, String secret) {
         ErrorCode code = ErrorCode.of(cause);
+        if (code == ErrorCode.TOKEN_UNVERIFIED) {
+            return TokenResolver.unverified();
+        }
         if (code.isAclNotFound()) {
             return TokenResolver.unknown(secret);
         }

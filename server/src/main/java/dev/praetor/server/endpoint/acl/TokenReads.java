@@ -22,6 +22,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.GrantedRules;
 import dev.praetor.server.auth.PermissionsFactory;
@@ -64,7 +65,12 @@ final class TokenReads {
         Reply<Permissions> replicated = missing ? tools.tokens().resolveAsync(request.tokenId()) : null;
         return replicated == null
                 ? read(request, bySecret, permissions)
-                : replicated.otherwise(_ -> Reply.of(permissions)).then(_ -> read(request, true, permissions));
+                : replicated
+                        .otherwise(cause -> switch (ErrorCode.of(cause)) {
+                            case TOKEN_UNVERIFIED, NO_LEADER -> Reply.failed(TokenResolver.unverified());
+                            default -> Reply.of(permissions);
+                        })
+                        .then(_ -> read(request, true, permissions));
     }
 
     private Reply<RpcResponse<ACLTokenResponse>> read(

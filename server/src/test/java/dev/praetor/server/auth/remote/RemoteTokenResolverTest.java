@@ -7,6 +7,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.error.ErrorMessages;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
@@ -105,11 +106,11 @@ class RemoteTokenResolverTest {
                 .containsExactly("TokenRead", "PolicyResolve", "TokenRead", "RoleResolve", "PolicyResolve");
     }
 
-    @Test
-    void theLeaderConfirmsThatATokenIsUnknown() {
+    @ParameterizedTest
+    @ValueSource(strings = {"allow", "deny", "extend-cache", "async-cache"})
+    void anUnverifiedTokenGoesToTheLeaderAndNeverGetsTheDownPolicy(String policy) {
         FakeAclServer lagging = new FakeAclServer();
-        lagging.policy("q", "node \"n\" { policy = \"read\" }");
-        lagging.role("r", "q");
+        lagging.failure = ErrorMessages.TOKEN_UNVERIFIED;
         Router byConsistency = new Router() {
             @Override
             public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
@@ -120,15 +121,25 @@ class RemoteTokenResolverTest {
             }
         };
         resolver = new RemoteTokenResolver(
-                new RemoteSettings(false, "allow", AclTtls.DEFAULT),
+                new RemoteSettings(false, policy, AclTtls.DEFAULT),
                 new AclCalls(byConsistency, "dc1", "dc1", Runnable::run),
                 () -> AclLookup.EMPTY,
                 RemoteObserver.NONE,
                 clock);
 
         assertThat(resolve("t")).isEqualTo("accessor of t n");
-        server.failure = "No cluster leader";
         assertThat(resolve("revoked")).isEqualTo("ACL not found");
+        assertThat(resolve("s")).isEqualTo("accessor of s web");
+
+        server.failure = "No cluster leader";
+        assertThat(resolve("revoked")).isEqualTo(ErrorMessages.TOKEN_UNVERIFIED);
+        clock.advance(Duration.ofSeconds(31));
+        if (policy.equals("async-cache")) {
+            assertThat(resolve("s")).as("starts the refresh").isEqualTo("accessor of s web");
+        }
+        assertThat(resolve("s")).isEqualTo(ErrorMessages.TOKEN_UNVERIFIED);
+        lagging.failure = CONNECTION_ERROR;
+        assertThat(resolve("s")).as("no longer cached").startsWith("primary-dc-down");
     }
 
     @Test

@@ -73,7 +73,7 @@ public record ForceLeaveHandler(
                 .map(RpcResponse::value)
                 .otherwise(cause -> switch (ErrorCode.of(cause)) {
                     case CONFLICT -> Reply.failed(new HttpError(409, ErrorMessages.original(cause)));
-                    case PERMISSION_DENIED, TOKEN_NOT_FOUND -> Reply.failed(cause);
+                    case PERMISSION_DENIED, TOKEN_NOT_FOUND, TOKEN_UNVERIFIED -> Reply.failed(cause);
                     default -> leave(forceLeave, request, true).then(_ -> Reply.failed(notRevoked(cause)));
                 })
                 .then(revoked -> leave(forceLeave, request, true).map(found -> found || revoked));
