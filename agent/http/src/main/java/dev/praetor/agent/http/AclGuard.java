@@ -5,6 +5,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.model.acl.rule.Access;
 import dev.praetor.model.acl.rule.Resource;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.auth.Permissions;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -158,7 +159,9 @@ public final class AclGuard {
     public Reply<Boolean> permits(Request request, Resource resource, Access access) {
         return permissions(request)
                 .map(granted -> granted.allows(resource, access, ""))
-                .otherwise(_ -> Reply.of(false));
+                .otherwise(cause -> ErrorCode.of(cause).isDenial() || ErrorCode.of(cause) == ErrorCode.ROOT_TOKEN
+                        ? Reply.of(false)
+                        : Reply.failed(cause));
     }
 
     /** Whether ACLs are disabled. */

@@ -19,6 +19,7 @@ import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.protocol.auth.TokenResolver;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -226,6 +227,7 @@ class ProfileRoutesTest {
         Permissions operator = new Permissions(Authorizer.everything(), "a");
         LocalPermissions permissions = token -> switch (token) {
             case "operator" -> Reply.of(operator);
+            case "new" -> Reply.failed(TokenResolver.unverified());
             case "" -> Reply.of(new Permissions(Authorizer.nothing(), ""));
             default -> Reply.failed(new RpcException(ErrorCode.TOKEN_NOT_FOUND, "ACL not found"));
         };
@@ -239,11 +241,11 @@ class ProfileRoutesTest {
                 Clock.SYSTEM);
         InternalCalls calls = new InternalCalls(routes, new LiveSettings(HttpSettings.defaults()));
         List<Integer> statuses = new ArrayList<>();
-        for (String token : List.of("operator", "", "unknown")) {
+        for (String token : List.of("operator", "", "unknown", "new")) {
             calls.get("/debug/pprof/symbol", List.of(), token)
                     .whenDone(outcome -> statuses.add(
                             ((Outcome.Success<Response>) outcome).value().status()));
         }
-        assertThat(statuses).containsExactly(200, 403, 403);
+        assertThat(statuses).containsExactly(200, 403, 403, 500);
     }
 }
