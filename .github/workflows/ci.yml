@@ -35,6 +35,7 @@ jobs:
           # The upgrade tests build earlier releases from the history.
           fetch-depth: 0
           persist-credentials: false
+      - uses: ./.github/actions/prepare
       - uses: actions/cache@v5
         with:
           path: ~/.cache/praetor-*
@@ -43,9 +44,7 @@ jobs:
       - name: Run the stages
         env:
           STAGES: ${{ matrix.stages }}
-        run: |
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          echo "$STAGES" | xargs .ci/run
+        run: echo "$STAGES" | xargs .ci/run
       - name: Keep the logs and screenshots of a failure
         if: failure()
         uses: actions/upload-artifact@v6
