@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record ManualRun(String mode, List<String> pages) {
 
-    private static final List<String> MODES = List.of("plain", "cluster", "integrations");
+    private static final List<String> MODES = List.of("plain", "cluster", "integrations", "postgresql");
 
     public ManualRun {
         assertThat(mode).as("the mode of %s", pages).isIn(MODES);
