@@ -33,6 +33,11 @@ public record LocalCheck(
         return new LocalCheck(updated, type, token, origin, criticalSince);
     }
 
+    LocalCheck onNode(String node) {
+        return new LocalCheck(
+                HealthCheckBuilder.from(check).node(node).build(), type, token, origin, criticalSinceNanos);
+    }
+
     /** Returns a copy that runs through a proxy's listener, or directly if the port is 0. */
     LocalCheck exposedAt(int port) {
         return new LocalCheck(

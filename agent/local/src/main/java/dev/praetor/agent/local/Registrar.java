@@ -364,7 +364,7 @@ public final class Registrar {
      * precedence. Call once, before serving clients.
      */
     public synchronized void restore(StoredDefinitions stored, List<SavedResult> results, long wallSeconds) {
-        Restoration restoration = new Restoration(stored, results, sidecars, wallSeconds);
+        Restoration restoration = new Restoration(node.name(), stored, results, sidecars, wallSeconds);
         state.update(restoration::applyTo);
         stored.registeredMillis().forEach(times::restored);
         for (LocalCheck check : restoration.restoredChecks()) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Restoration {
 
+    private final String node;
     private final StoredDefinitions stored;
     private final SidecarSettings sidecars;
     private final long wallSeconds;
@@ -23,7 +24,13 @@ final class Restoration {
     private final List<LocalCheck> restored = new ArrayList<>();
     private final List<StoreChange> outdated = new ArrayList<>();
 
-    Restoration(StoredDefinitions stored, List<SavedResult> results, SidecarSettings sidecars, long wallSeconds) {
+    Restoration(
+            String node,
+            StoredDefinitions stored,
+            List<SavedResult> results,
+            SidecarSettings sidecars,
+            long wallSeconds) {
+        this.node = node;
         this.wallSeconds = wallSeconds;
         results.forEach(result -> saved.put(result.checkId(), result));
         this.sidecars = sidecars;
@@ -60,7 +67,8 @@ final class Restoration {
                 outdated.add(new StoreChange.DropCheck(check.id()));
                 continue;
             }
-            LocalCheck started = withInitialStatus(check).exposedAt(0);
+            // The node may have been renamed since the check was saved.
+            LocalCheck started = withInitialStatus(check).onNode(node).exposedAt(0);
             restored.add(started);
             next = next.with(started);
         }

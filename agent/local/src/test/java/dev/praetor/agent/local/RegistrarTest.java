@@ -218,6 +218,24 @@ class RegistrarTest {
         assertThat(state.snapshot().services()).isEmpty();
     }
 
+    /** The servers reject a service together with a check of another node. */
+    @Test
+    void restoredCheckBelongsToTheRenamedNode() {
+        CheckDefinition definition = CheckTypes.definition("\"TTL\":\"1h\"");
+        LocalCheck persisted = new LocalCheck(
+                Conversions.check("former-name", definition, null, Origin.API),
+                definition.type(),
+                "",
+                Origin.API,
+                null);
+
+        registrar.restore(new StoredDefinitions(List.of(), List.of(persisted), List.of(), List.of()), List.of(), 0);
+
+        assertThat(state.snapshot().checks().values())
+                .extracting(each -> each.check().node())
+                .containsExactly("n");
+    }
+
     @Test
     void configurationOverridesRestoredDefinitions() {
         LocalService persisted =
