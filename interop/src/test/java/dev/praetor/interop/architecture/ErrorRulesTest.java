@@ -1,10 +1,20 @@
 package dev.praetor.interop.architecture;
 
+import static dev.praetor.interop.architecture.CodeRules.anyMethod;
+import static dev.praetor.interop.architecture.CodeRules.forbid;
+import static dev.praetor.interop.architecture.CodeRules.uses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
 import dev.praetor.interop.architecture.ThrownErrors.Thrown;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.error.ErrorMessages;
+import dev.praetor.model.history.HistoryException;
+import dev.praetor.protocol.RpcException;
+import dev.praetor.rpc.RemoteException;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -12,80 +22,84 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that decisions depend on an {@link ErrorCode} and not on a message, which may quote user input. It reads the
- * sources, because ArchUnit sees neither string literals nor variables.
- */
+/** Checks that decisions depend on an {@link ErrorCode} and not on a message, which may quote user input. */
+@AnalyzeClasses(packages = "dev.praetor", importOptions = ImportOption.DoNotIncludeTests.class)
 final class ErrorRulesTest {
 
     private static final Set<String> SHARED_WITH_CLIENT = Set.of("NO_LEADER", "NO_PATH_TO_DATACENTER", "ACL_NOT_FOUND");
-    private static final String MESSAGE = "(?:getMessage\\(\\)|ErrorMessages\\.original\\(\\w+\\))";
-    private static final String SEARCH = "\\s*\\.(?:contains|startsWith|endsWith|indexOf|matches)\\(";
-    private static final Pattern DIRECT_SEARCH = Pattern.compile(MESSAGE + "\\)?" + SEARCH);
-    private static final Pattern MESSAGE_VARIABLE = Pattern.compile("String (\\w+) =[^;]*" + MESSAGE);
-    private static final Pattern COMPARISON =
-            Pattern.compile("\\.(?:contains|startsWith|endsWith|indexOf|equals)\\(\\s*"
-                    + "(?:\"([^\"]*)\"|\\w+Errors\\.[A-Z_]+|[\\w.]*NO_(?:LEADER|PATH)\\b)");
+    private static final String[] COMPARISONS = {"contains", "startsWith", "endsWith", "indexOf", "equals"};
 
-    @Test
-    void onlyRewordingSearchesTheMessageOfAnException() throws IOException {
-        // These reword an error of the operating system, a library or a parser, or strip a fixed prefix.
-        assertThat(classesThat(ErrorRulesTest::searchesMessage))
-                .as("use ErrorCode.of instead")
-                .containsExactlyInAnyOrder(
-                        "AclApi",
-                        "BindErrors",
-                        "CertificateRules",
-                        "DatacenterSnapshots",
-                        "EnterpriseFields",
-                        "ErrorMessages",
-                        "Failures",
-                        "H2PingProber",
-                        "RocksLog",
-                        "SocketErrors",
-                        "StartRules",
-                        "TlsFailure");
-    }
+    @ArchTest
+    static final ArchRule onlyForeignErrorsAreRecognizedByTheirMessage = forbid(
+            "search an exception's message instead of using ErrorCode.of",
+            anyMethod(uses(Throwable.class, "getMessage").or(uses(ErrorMessages.class, "original")))
+                    .and(type -> Bytecode.flows(
+                            type,
+                            Bytecode.calls("getMessage", "original"),
+                            Bytecode.calls("contains", "startsWith", "endsWith", "indexOf", "matches", "matcher"))),
+            Violations.class,
+            // These reword an error of the operating system, a library or a parser, or strip a fixed prefix.
+            "AclApi",
+            "BindErrors",
+            "Causes",
+            "CertificateRules",
+            "DatacenterSnapshots",
+            "DocumentParser",
+            "EnterpriseFields",
+            "ErrorMessages",
+            "Failures",
+            "H2PingProber",
+            "RocksLog",
+            "SnapshotReadResult",
+            "SocketErrors",
+            "StartRules",
+            "StreamBody",
+            "TlsFailure",
+            // The operating system or a library reports these conditions only as text.
+            "DurableFile",
+            "LoadBalancingInterceptor",
+            "net\\.Probe",
+            "Remedies");
 
     /** Also covers messages that arrive as an argument, a gRPC status or an HTTP body. */
-    @Test
-    void onlyTheParserComparesTextWithAKnownError() throws IOException {
-        // The first recognizes the operating system's "Permission denied".
-        assertThat(classesThat(ErrorRulesTest::comparesWithKnownError))
-                .as("use ErrorCode instead")
-                .containsExactlyInAnyOrder("BindErrors", "ErrorMessages");
-    }
+    @ArchTest
+    static final ArchRule onlyTheParserComparesTextWithAKnownError = forbid(
+            "compare text with a known error instead of using ErrorCode",
+            anyMethod(uses(String.class, COMPARISONS))
+                    .and(type -> Bytecode.passes(type, ErrorRulesTest::isKnownError, COMPARISONS)),
+            Violations.class,
+            "ErrorMessages",
+            // This recognizes the operating system's "Permission denied".
+            "BindErrors");
 
-    @Test
-    void onlyMessagesFromAnotherProcessAreParsed() throws IOException {
-        Pattern parsing = Pattern.compile(
-                "(ErrorCode|HistoryException)(\\.|::)parse\\b|RpcException(\\.|::)received\\b|new RemoteException\\(");
-
-        assertThat(classesThat(source -> parsing.matcher(source).find()))
-                .as("pass the code to the exception, or use RpcException.from")
-                .containsExactlyInAnyOrder(
-                        // The two exceptions for received messages.
-                        "RemoteException",
-                        "RpcException",
-                        // These read an HTTP response, a gRPC status or an RPC response.
-                        "AgentResponse",
-                        "CallStream",
-                        "ConsulPeering",
-                        "HealthView",
-                        "InsecureCall",
-                        "SnapshotMessages",
-                        // This unwraps an error that the leader has recorded.
-                        "TicketRouter",
-                        // These simulate the network.
-                        "MemoryCalls",
-                        "MsgpackRouter");
-    }
+    @ArchTest
+    static final ArchRule onlyMessagesFromAnotherProcessAreParsed = forbid(
+            "parse an error message instead of passing its code or using RpcException.from",
+            anyMethod(uses(ErrorCode.class, "parse")
+                    .or(uses(HistoryException.class, "parse"))
+                    .or(uses(RpcException.class, "received"))
+                    .or(uses(RemoteException.class, "<init>"))),
+            Violations.class,
+            // The exceptions for received messages.
+            "HistoryException",
+            "RemoteException",
+            "RpcException",
+            // These read an HTTP response, a gRPC status or an RPC response.
+            "AgentResponse",
+            "CallStream",
+            "ConsulPeering",
+            "HealthView",
+            "InsecureCall",
+            "SnapshotMessages",
+            // This unwraps an error that the leader has recorded.
+            "TicketRouter",
+            // These simulate the network.
+            "MemoryCalls",
+            "MsgpackRouter");
 
     /** Otherwise the outcome of a request would depend on which agent received it. */
     @Test
@@ -117,32 +131,8 @@ final class ErrorRulesTest {
         return SHARED_WITH_CLIENT.contains(name) ? name : "";
     }
 
-    private static boolean searchesMessage(String source) {
-        return (source.contains("getMessage") || source.contains("ErrorMessages"))
-                && (DIRECT_SEARCH.matcher(source).find()
-                        || MESSAGE_VARIABLE
-                                .matcher(source)
-                                .results()
-                                .map(match -> Pattern.compile(
-                                        "\\b" + match.group(1) + SEARCH + "|matcher\\(" + match.group(1) + "\\)"))
-                                .anyMatch(search -> search.matcher(source).find()));
-    }
-
-    private static boolean comparesWithKnownError(String source) {
-        return COMPARISON
-                .matcher(source)
-                .results()
-                .anyMatch(match -> match.group(1) == null || ErrorCode.parse(match.group(1)) != ErrorCode.OTHER);
-    }
-
-    private static List<String> classesThat(Predicate<String> test) throws IOException {
-        List<String> names = new ArrayList<>();
-        for (Path file : sources()) {
-            if (test.test(Files.readString(file))) {
-                names.add(file.getFileName().toString().replace(".java", ""));
-            }
-        }
-        return names;
+    private static boolean isKnownError(Object constant) {
+        return constant instanceof String text && ErrorCode.parse(text) != ErrorCode.OTHER;
     }
 
     private static List<Path> sources() throws IOException {
@@ -166,5 +156,13 @@ final class ErrorRulesTest {
             }
         }
         return roots;
+    }
+
+    /** Breaks every rule. */
+    static final class Violations {
+        boolean hasNoLeader(RuntimeException error) {
+            String message = String.valueOf(error.getMessage());
+            return message.contains("No cluster leader") || ErrorCode.parse(message) == ErrorCode.NO_LEADER;
+        }
     }
 }

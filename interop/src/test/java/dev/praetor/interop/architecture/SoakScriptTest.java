@@ -56,7 +56,7 @@ final class SoakScriptTest {
     void resultsSurviveOnlyChangesToTheManual() throws IOException {
         createRepository();
         soak("", 0);
-        shell("touch README.md docs/monitoring/page.md && commit").assertSuccess();
+        shell("touch README.md docs/start/install.md && commit").assertSuccess();
         soak("--status", 0);
 
         shell("touch docs/monitoring/alerts.yml").assertSuccess();
@@ -81,14 +81,17 @@ final class SoakScriptTest {
     void patternSelectsTheClassesThatNoEarlierStageRuns() throws IOException {
         createRepository();
 
-        assertThat(shell(".ci/soak --list | grep -o 'it.test=[^ ]*'").assertSuccess().lines())
+        assertThat(shell(".ci/soak --list | grep -o 'it.test=[^ ]*'")
+                        .assertSuccess()
+                        .lines())
                 .containsExactly("it.test=ATest#one", "it.test=ATest#two,BTest", "it.test=CTest");
     }
 
     @Test
     void realStagesRunEveryMethodOfAClassThatTheySplit() throws IOException, ClassNotFoundException {
         Path ci = Executable.root().resolve(".ci");
-        String commands = ExternalProgram.run(directory, Map.of(), ci.resolve("soak").toString(), "--list");
+        String commands =
+                ExternalProgram.run(directory, Map.of(), ci.resolve("soak").toString(), "--list");
         List<MatchResult> split = Pattern.compile("([\\w/]+)#")
                 .matcher(Files.readString(ci.resolve("soak-stages")))
                 .results()
@@ -118,7 +121,7 @@ final class SoakScriptTest {
             """);
         shell("""
             tests=interop/src/test/java/dev/praetor/interop
-            mkdir -p docs/monitoring $tests/fault
+            mkdir -p docs/{monitoring,start} $tests/fault
             touch $tests/{fault/A,fault/B,C}Test.java
             touch .ci/install .ci/install-tool
             chmod +x .ci/*
@@ -149,6 +152,13 @@ final class SoakScriptTest {
                 Duration.ofMinutes(2),
                 directory,
                 Map.of(),
-                List.of("env", "-i", "PATH=" + System.getenv("PATH"), "HOME=" + directory, "bash", "-ec", setup + commands));
+                List.of(
+                        "env",
+                        "-i",
+                        "PATH=" + System.getenv("PATH"),
+                        "HOME=" + directory,
+                        "bash",
+                        "-ec",
+                        setup + commands));
     }
 }
