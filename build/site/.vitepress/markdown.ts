@@ -8,6 +8,7 @@ export function renderLikeGitHub(md: MarkdownRenderer): void {
     hideComments(md);
     linkToPages(md);
     labelWideTables(md);
+    wrapNames(md);
     renderFences(md);
     // Vue would evaluate `{{…}}`.
     const render = md.render.bind(md);
@@ -66,6 +67,26 @@ function labelWideTables(md: MarkdownRenderer): void {
             }
         }
     });
+}
+
+/** Lets a name in a table of five or more columns wrap between its words, so that the table fits the page. */
+function wrapNames(md: MarkdownRenderer): void {
+    md.core.ruler.push('names', ({ tokens }) => {
+        let columns = 0;
+        for (const { type, children } of tokens) {
+            columns = type === 'table_close' ? 0 : columns + Number(type === 'th_open');
+            for (const child of children ?? []) {
+                if (columns >= 5 && child.type === 'code_inline') {
+                    child.meta = { wraps: true };
+                }
+            }
+        }
+    });
+    const code = md.renderer.rules.code_inline;
+    md.renderer.rules.code_inline = (tokens, index, ...rest) => {
+        const html = code?.(tokens, index, ...rest) ?? '';
+        return tokens[index]?.meta?.wraps ? html.replace(/(?<=\w[._])(?=[a-z])/gi, '<wbr>') : html;
+    };
 }
 
 function renderFences(md: MarkdownRenderer): void {

@@ -86,6 +86,10 @@ test('search finds tasks, settings, commands and errors', async ({ page }) => {
     const firstResults = () => results.evaluateAll((all) => all.slice(0, 5).map((link) => link.getAttribute('href')));
     for (const [query, path] of [
         ['How do I rotate the gossip key?', '/docs/operate/security/gossip-key.html'],
+        ['uninstall', '/docs/start/install.html'],
+        ['rename a node', '/docs/operate/maintenance/rename-node.html'],
+        ['listen on all interfaces', '/docs/operate/setup/listen-addresses.html'],
+        ['consul-template', '/docs/develop/integrations/consul-template.html'],
         // Word endings
         ['rotating the CA', '/docs/operate/security/rotate-ca.html'],
         ['scheduling', '/docs/operate/maintenance/scheduled-snapshots.html'],
