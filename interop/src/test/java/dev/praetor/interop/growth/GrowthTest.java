@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>By default it runs every list and map that a scenario sets, and the pairs in {@link #KNOWN}. The seed decides
  * only their order. {@code -Dpraetor.growth=core} runs {@link GrowthCase#core}, and {@code all} runs
- * every pair. {@code -Dpraetor.growth.only=REGEX} selects among those by name, and
+ * every pair. {@code -Dpraetor.growth.only=REGEX} selects among those by name,
+ * {@code -Dpraetor.growth.part=2/4} runs the second quarter of them, and
  * {@code -Dpraetor.growth.restart=N} restarts the server after every N cases.
  */
 @Tag("slow")
@@ -130,6 +131,9 @@ class GrowthTest {
                     case "core" -> GrowthCase.core(scenarios.all());
                     default -> gateCases();
                 });
+        String[] part = System.getProperty("praetor.growth.part", "1/1").split("/", 2);
+        cases.removeIf(each ->
+                Math.floorMod(each.toString().hashCode(), Integer.parseInt(part[1])) + 1 != Integer.parseInt(part[0]));
         Collections.shuffle(cases, new Random(SEED));
         return cases.stream().filter(growth -> only.test(growth.toString())).toList();
     }
