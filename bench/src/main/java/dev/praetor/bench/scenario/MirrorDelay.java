@@ -28,7 +28,7 @@ public final class MirrorDelay {
     private static final List<Integer> SIZES = List.of(100, 1_000, 10_000);
     private static final String VALUE = Base64.getEncoder().encodeToString(new byte[1_024]);
     private static final int BATCH = 50;
-    private static final int CHANGES = 5;
+    private static final int CHANGES = 3;
     private static final Duration IDLE_TIME = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

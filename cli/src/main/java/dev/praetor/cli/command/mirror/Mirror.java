@@ -26,6 +26,8 @@ final class Mirror {
     /** Longer than the servers block a canary's query, because slow commands may have used up the allowed silence. */
     private static final Duration MIN_CANARY_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final long SMALL_HEAP_BYTES = 32 << 20;
+
     private final MirrorClient client;
     private final Installer installer;
     private final MirrorLog log;
@@ -62,6 +64,7 @@ final class Mirror {
         while (true) {
             try {
                 Thread.sleep(poll());
+                releaseMemory();
             } catch (ClientException e) {
                 logReadError(e);
                 Thread.sleep(afterFailedRead());
@@ -78,6 +81,13 @@ final class Mirror {
             liveCandidate = null;
         }
         installer.deleteOldVersions();
+    }
+
+    /** A large response outlives young collections, and the JVM would grow its heap to hold many dead ones. */
+    private void releaseMemory() {
+        if (log.terminal().isProcess() && Runtime.getRuntime().totalMemory() > SMALL_HEAP_BYTES) {
+            System.gc();
+        }
     }
 
     /** Handles one response, and returns the delay before the next query. */

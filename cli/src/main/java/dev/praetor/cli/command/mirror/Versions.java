@@ -132,7 +132,7 @@ final class Versions implements Closeable {
     }
 
     /** Writes and syncs a new version. After a failure, {@link #deleteUnused} removes its files. */
-    Path stage(StoredKeys keys) throws IOException, RejectedException {
+    Path stage(StoredKeys keys) throws IOException, RejectedException, InterruptedException {
         // The directory is private until its files have their mode. Its name is never reused, because the check of a
         // killed mirror may still be running.
         Path version = Files.createTempDirectory(state, nameOf(keys));
@@ -145,15 +145,12 @@ final class Versions implements Closeable {
         } catch (ClientException e) {
             throw new IOException(e.getMessage(), e);
         }
-        for (Path path : childrenFirst(version)) {
+        List<Path> paths = childrenFirst(version);
+        FileSync.all(paths.stream().filter(Files::isRegularFile).toList(), permissions.file());
+        for (Path path : paths) {
             if (Files.isDirectory(path)) {
                 FileModes.set(path, permissions.directory());
                 DurableFile.syncDirectory(path);
-            } else {
-                try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
-                    FileModes.set(path, permissions.file());
-                    file.force(true);
-                }
             }
         }
         // Each version's own mode decides who may enter it. The live one may date from a run with other permissions.
