@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CandidateApiTest {
 
     private static final String ID = "00000000-0000-4000-8000-00000000000";
-    private static final String HOLD = "performance { rpc_hold_timeout = \"1s\" }";
+    private static final String SETTINGS = "agentless { agent_api = true }\nperformance { rpc_hold_timeout = \"1s\" }";
     private static final String READ = "/v1/kv/shop/?recurse&stale";
 
     @TempDir
@@ -30,8 +30,8 @@ final class CandidateApiTest {
     @Test
     void guidesFollowerTriesCandidatesAndLosesThemWithTheLeader() throws IOException {
         try (EnrolledCluster cluster = new EnrolledCluster(directory)) {
-            cluster.init(HOLD);
-            cluster.join("s2", true, HOLD);
+            cluster.init(SETTINGS);
+            cluster.join("s2", true, SETTINGS);
             TestAgent agent = cluster.agent("s2");
             String secret = cluster.token(
                     "key_prefix \"shop/\" { policy = \"write\" } service \"shop\" { policy = \"write\" }");
@@ -94,9 +94,11 @@ final class CandidateApiTest {
     }
 
     private void awaitReport(TestAgent agent, String status, String candidate) {
-        await().untilAsserted(() -> assertThat(
-                        agent.get("/v1/praetor/config-reports?" + token).body())
-                .contains("\"Status\":\"" + status, "\"Candidate\":\"" + candidate, "\"Pending\":false"));
+        await().failFast(() ->
+                        assertThat(directory.resolve("follower.log")).content().isEmpty())
+                .untilAsserted(() -> assertThat(
+                                agent.get("/v1/praetor/config-reports?" + token).body())
+                        .contains("\"Status\":\"" + status, "\"Candidate\":\"" + candidate, "\"Pending\":false"));
     }
 
     private static String changes(int poolSize) {

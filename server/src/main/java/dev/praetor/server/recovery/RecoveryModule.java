@@ -337,14 +337,19 @@ public final class RecoveryModule implements ServerModule {
                             raftPeers)
                     .ifPresent(findings::add);
             if (isUpgradeUnfinished(context)) {
-                findings.add(Problem.UPGRADE_UNFINISHED.observed(
-                        context.features().isOpen(Feature.RECEIPTS)
-                                ? "After many transactions, a write can fail if its server does, because the"
-                                        + " feature \"receipt-results\" is not in use yet"
-                                : "A write fails if its server does, because the feature \"receipts\" is not"
-                                        + " in use yet"));
+                findings.add(Problem.UPGRADE_UNFINISHED.observed(missingUntilFinished(context)));
             }
         }
         return findings;
+    }
+
+    private static String missingUntilFinished(ServerContext context) {
+        if (!context.features().isOpen(Feature.RECEIPTS)) {
+            return "A write fails if its server does, because the feature \"receipts\" is not in use yet";
+        }
+        return context.features().isOpen(Feature.RECEIPT_RESULTS)
+                ? "\"kv sync -canary\" fails, because the feature \"canaries\" is not in use yet"
+                : "After many transactions, a write can fail if its server does, because the"
+                        + " feature \"receipt-results\" is not in use yet";
     }
 }
