@@ -107,6 +107,7 @@ final class CanaryFaultTest {
         jobs.forEach(job -> job.process().destroyForcibly());
         mirrors.forEach(RecordingMirror::close);
         cluster.close();
+        mirrors.forEach(mirror -> System.out.println(mirror.id() + ":\n" + mirror.log()));
     }
 
     @Test

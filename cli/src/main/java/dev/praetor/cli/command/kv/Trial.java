@@ -44,6 +44,7 @@ final class Trial implements Judgment {
     private final Set<Follower.Id> applied = new HashSet<>();
     private final Map<Follower.Id, Verdict> objections = new LinkedHashMap<>();
     private final Map<Subject, Heartbeat> heartbeats = new LinkedHashMap<>();
+    private Duration previousReading = Duration.ZERO;
     private Duration observedUntil = Duration.ZERO;
     private List<InstanceReport> latest = List.of();
     private @Nullable String failure;
@@ -88,7 +89,8 @@ final class Trial implements Judgment {
         Map<Follower.Id, Follower> current = Follower.group(reports, selected);
         canaries.forEach(canary -> judge(canary.id(), current.get(canary.id())));
         heartbeats.forEach((subject, last) -> {
-            if (elapsed.minus(last.at()).compareTo(Candidate.MAX_SILENCE) >= 0) {
+            // This reading may have been delayed, but it was requested after the previous one.
+            if (previousReading.minus(last.at()).compareTo(Candidate.MAX_SILENCE) >= 0) {
                 Follower.Id id = subject.instance();
                 object(
                         id,
@@ -96,6 +98,7 @@ final class Trial implements Judgment {
                         "a canary stopped reporting");
             }
         });
+        previousReading = elapsed;
         if (failure == null && hasEnded.getAsBoolean()) {
             failure = "the candidate has ended";
         }

@@ -79,7 +79,7 @@ final class TrialTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 29, 30})
     void anOldReportIsNoEvidence(int last) throws ClientException {
-        assertThat(play(second -> trying("a1", Math.min(second, last)))).isEqualTo((last + 15) + " silent fails");
+        assertThat(play(second -> trying("a1", Math.min(second, last)))).isEqualTo((last + 16) + " silent fails");
     }
 
     @ParameterizedTest
@@ -147,5 +147,19 @@ final class TrialTest {
     @ValueSource(strings = {"", "0", "0%", "-1", "101%", "0.5%", "one", "99999999999"})
     void namesAnInvalidCount(String count) {
         assertThatThrownBy(() -> CanaryCount.parse(count)).hasMessageContaining("invalid -canary \"" + count + "\"");
+    }
+
+    @Test
+    void aDelayedReadingDoesNotMakeACanarySilent() throws ClientException {
+        Trial trial = new Trial(
+                "ours",
+                choose("1", stored("a1")),
+                _ -> true,
+                new Rollout.Limits(Duration.ofMinutes(1), Duration.ofSeconds(30), 0),
+                ended::get);
+        trial.update(List.of(trying("a1", 1)), Duration.ofSeconds(1));
+        trial.update(List.of(trying("a1", 1)), Duration.ofSeconds(20));
+        trial.update(List.of(trying("a1", 7)), Duration.ofSeconds(21));
+        assertThat(trial.isDecided()).isFalse();
     }
 }
