@@ -63,7 +63,7 @@ public final class HeapSize {
             case String text -> text.isEmpty() ? 0 : SMALL_OBJECT + array(storedLength(text));
             case Bytes bytes -> SMALL_OBJECT + array(bytes.length());
             case Tracked tracked -> tracked.heapBytes();
-            case Record record -> ofRecord(record);
+            case Record record -> without(record, List.of());
             case Collection<?> items -> LIST + array((long) REFERENCE * items.size()) + ofAll(items);
             case Map<?, ?> map -> ofMap(map);
             case byte[] bytes -> array(bytes.length);
@@ -72,6 +72,27 @@ public final class HeapSize {
             case Enum<?> _, Boolean _ -> 0;
             default -> SMALL_OBJECT;
         };
+    }
+
+    /** Returns the size of a record without the fields that refer to one of the given objects. */
+    public static long without(Record record, List<?> shared) {
+        Layout layout = LAYOUTS.get(record.getClass());
+        long bytes = layout.bytes();
+        for (Field field : layout.references()) {
+            Object value = read(field, record);
+            bytes += isAmong(value, shared) ? 0 : of(value);
+        }
+        return bytes;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an equal object takes memory of its own
+    private static boolean isAmong(@Nullable Object value, List<?> objects) {
+        for (int position = 0; position < objects.size(); position++) {
+            if (objects.get(position) == value) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns {@code of(after) - of(before)} without walking the parts that both share. */
@@ -98,15 +119,6 @@ public final class HeapSize {
             return growth;
         }
         return of(after) - of(before);
-    }
-
-    private static long ofRecord(Record record) {
-        Layout layout = LAYOUTS.get(record.getClass());
-        long bytes = layout.bytes();
-        for (Field field : layout.references()) {
-            bytes += of(read(field, record));
-        }
-        return bytes;
     }
 
     private static long ofMap(Map<?, ?> map) {

@@ -13,10 +13,10 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.state.table.HeapSize;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +35,8 @@ final class InstancePool implements MaterializedInstances.Store {
 
     /** The size in bytes of an instance's place in the tree and the list of one view. */
     private static final int ROW_BYTES = 48;
+
+    private static final long INSTANCE_BYTES = HeapSize.of(new CheckServiceNode(null, null, List.of()));
 
     private static final class Entry {
         final Object part;
@@ -95,7 +97,9 @@ final class InstancePool implements MaterializedInstances.Store {
         }
         memory.release(ownBytes(part));
         for (Object child : partsOf(part)) {
-            drop(child);
+            if (child != null) {
+                drop(child);
+            }
         }
     }
 
@@ -106,8 +110,14 @@ final class InstancePool implements MaterializedInstances.Store {
 
     private static long ownBytes(Object part) {
         return ENTRY_BYTES
-                + HeapSize.of(part)
-                - partsOf(part).stream().mapToLong(HeapSize::of).sum();
+                + switch (part) {
+                    case CheckServiceNode instance ->
+                        INSTANCE_BYTES
+                                + (long) Integer.BYTES
+                                        * Lists.orEmpty(instance.checks()).size();
+                    case Record record -> HeapSize.without(record, partsOf(part));
+                    default -> HeapSize.of(part);
+                };
     }
 
     /** Must share exactly the fields that {@link #partsOf} lists. The instances of a service usually agree in them. */
@@ -141,18 +151,19 @@ final class InstancePool implements MaterializedInstances.Store {
         };
     }
 
+    /** An unset field is null in the list. */
     private static List<?> partsOf(Object part) {
-        Stream<?> fields = switch (part) {
+        return switch (part) {
             case CheckServiceNode instance ->
-                Stream.concat(
-                        Stream.of(instance.node(), instance.service()), Lists.orEmpty(instance.checks()).stream());
-            case Node node -> Stream.of(node.datacenter(), node.meta());
+                Stream.concat(Stream.of(instance.node(), instance.service()), Lists.orEmpty(instance.checks()).stream())
+                        .toList();
+            case Node node -> Arrays.asList(node.datacenter(), node.meta());
             case NodeService service ->
-                Stream.of(service.service(), service.tags(), service.meta(), service.proxy(), service.connect());
-            case HealthCheck check -> Stream.of(check.name(), check.status(), check.serviceTags(), check.definition());
-            default -> Stream.empty();
+                Arrays.asList(service.service(), service.tags(), service.meta(), service.proxy(), service.connect());
+            case HealthCheck check ->
+                Arrays.asList(check.name(), check.status(), check.serviceTags(), check.definition());
+            default -> List.of();
         };
-        return fields.filter(Objects::nonNull).toList();
     }
 
     @GuardedBy("this")
