@@ -9,6 +9,7 @@ import dev.praetor.bench.report.Table;
 import dev.praetor.bench.scenario.Agentless;
 import dev.praetor.bench.scenario.Availability;
 import dev.praetor.bench.scenario.Churn;
+import dev.praetor.bench.scenario.ClientAgents;
 import dev.praetor.bench.scenario.ClientMemory;
 import dev.praetor.bench.scenario.Commands;
 import dev.praetor.bench.scenario.DirectorySync;
@@ -28,9 +29,11 @@ import dev.praetor.bench.subject.Servers;
 import dev.praetor.bench.subject.Target;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Benchmarks one executable or address, or two side by side, and prints a table. See {@link Options#USAGE}. */
 public final class Main {
@@ -49,6 +52,7 @@ public final class Main {
         }
         Table table = emptyTable(options);
         List<String> failed = measureClusters(options, table);
+        failed.addAll(measureClients(options, table));
         failed.addAll(measureMigration(options, table));
         if (options.servers() == 0) {
             measureBinaries(options, table);
@@ -104,28 +108,71 @@ public final class Main {
         List<String> failed = new ArrayList<>();
         for (Map.Entry<String, ClusterRun> scenario : scenarios.entrySet()) {
             if (options.isSelected(scenario.getKey())) {
-                failed.addAll(measureRuns(scenario.getKey(), scenario.getValue(), options, table));
+                failed.addAll(measureRuns(scenario.getKey(), inTurn(scenario.getValue()), options, table));
             }
         }
         return failed;
     }
 
+    /** Returns the names of the runs that failed. */
+    private static List<String> measureClients(Options options, Table table) throws IOException, InterruptedException {
+        List<String> failed = new ArrayList<>();
+        List<String> names = Stream.of(ClientAgents.START, ClientAgents.WARM, ClientAgents.ENDURANCE)
+                .filter(options::isSelected)
+                .toList();
+        if (names.isEmpty() || options.executables().isEmpty()) {
+            return failed;
+        }
+        try (ClientAgents clients =
+                new ClientAgents(options.executables().getFirst().location(), options.production())) {
+            for (String name : names) {
+                Round round = switch (name) {
+                    case ClientAgents.START -> inTurn(clients::measureStart);
+                    case ClientAgents.WARM -> clients::measureWarm;
+                    default -> clients::measureEndurance;
+                };
+                failed.addAll(measureRuns(name, round, options, table));
+            }
+        }
+        return failed;
+    }
+
+    /** One run of a scenario on each executable. */
+    private interface Round {
+        List<Outcome> measure(List<String> executables) throws IOException, InterruptedException;
+    }
+
     /** Alternates between the subjects, so that drift in machine speed affects both equally. */
-    private static List<String> measureRuns(String name, ClusterRun scenario, Options options, Table table)
+    private static Round inTurn(ClusterRun scenario) {
+        return executables -> {
+            List<Outcome> outcomes = new ArrayList<>();
+            for (String executable : executables) {
+                System.err.println("  on " + executable);
+                outcomes.add(scenario.measure(executable));
+            }
+            return outcomes;
+        };
+    }
+
+    private static List<String> measureRuns(String name, Round round, Options options, Table table)
             throws IOException, InterruptedException {
         List<String> failed = new ArrayList<>();
         Map<String, Runs> results = new LinkedHashMap<>();
         int count = options.production().runs();
         for (int number = 1; number <= count; number++) {
             Table progress = emptyTable(options);
+            String run = name + (count > 1 ? " (run " + number + ")" : "");
+            System.err.println(run);
+            Iterator<Outcome> outcomes = round.measure(options.executables().stream()
+                            .map(Options.Subject::location)
+                            .toList())
+                    .iterator();
             for (Options.Subject subject : options.executables()) {
-                String run = name + " on " + subject.name() + (count > 1 ? " (run " + number + ")" : "");
-                System.err.println(run);
-                Outcome outcome = scenario.measure(subject.location());
+                Outcome outcome = outcomes.next();
                 results.computeIfAbsent(subject.name(), _ -> new Runs()).add(outcome.results());
                 progress.add(subject.name(), outcome.results());
                 if (!outcome.passed()) {
-                    failed.add(run);
+                    failed.add(run + " on " + subject.name());
                 }
             }
             if (count > 1) {

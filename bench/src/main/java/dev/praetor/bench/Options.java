@@ -55,6 +55,8 @@ record Options(
           -scenarios=A,B run only these scenarios (default all)
                          production load, only if named: production for both production/small and production/large,
                            production-dns, production-clients, production-endurance, production-replicas
+                         client agents of one server, only if named: clients for both clients/start and
+                           clients/warm, clients-endurance
                          leaks, only if named, and only for Praetor: churn (a verdict needs -endurance=4200 or more)
                          server failures, only if named: availability/plain, availability/init (only for Praetor)
                          watchers of a large service, only if named: large-service/local-1000,
@@ -84,11 +86,12 @@ record Options(
           -seconds=N     measurement time of each loop, in seconds (default 5; production: 60; fleet: 20)
           -warmup=N      warm-up time of each loop for both subjects, in seconds (default 3 times -seconds;
                          production: 60); a JIT-compiled subject reaches full speed after 10 to 20 seconds of load
-          -endurance=N   duration of production-endurance and churn, in seconds (default 600)
+          -endurance=N   duration of the endurance scenarios and churn, in seconds (default 600)
           -scale=F       factor for the amount of data in agentless and the production scenarios (default 1)
-          -rate=N        requests per second in the production scenarios (default 600; production-clients: 200)
-          -runs=N        run the production, availability and fleet scenarios N times on each subject, and report
-                         medians (default 1)
+          -rate=N        requests per second in the production scenarios (default 600; production-clients: 200),
+                         and for each agent in the clients scenarios (default 50)
+          -runs=N        run the production, clients, availability and fleet scenarios N times on each subject, and
+                         report medians (default 1)
           -multiplier=N  raft_multiplier in the availability scenarios (default: the subject's own)
           -agents=N      number of simulated agents without gossip in fleet (default 15000)
           -limit=N       seconds after which fleet gives up and prints the results so far (default 1200)
@@ -144,6 +147,7 @@ record Options(
         return (scenarios.isEmpty()
                         && !ONLY_BY_NAME.contains(scenario)
                         && !scenario.startsWith("production")
+                        && !scenario.startsWith("clients")
                         && !scenario.startsWith("availability")
                         && !scenario.startsWith("large-service")
                         && !scenario.startsWith("migration"))

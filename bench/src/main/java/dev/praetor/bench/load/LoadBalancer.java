@@ -108,10 +108,15 @@ public final class LoadBalancer implements Closeable {
         return closed;
     }
 
+    /** Stops sending. The requests in flight continue, but no longer count as failures. */
+    public void finish() {
+        closed = true;
+    }
+
     /** Aborts the requests in flight without counting them as failures. */
     @Override
     public void close() throws IOException {
-        closed = true;
+        finish();
         for (SimpleClient client : open) {
             client.close();
         }

@@ -46,6 +46,11 @@ public enum Production {
     /** Includes {@link Maintenance}, and fails on any election or failed request. */
     ENDURANCE("production-endurance", 5000, Double.NaN);
 
+    static final int WATCHERS = 200;
+
+    /** All connections come from one address. */
+    static final String CONNECTION_LIMIT = "limits { http_max_conns_per_client = 1000 }";
+
     private static final int SERVERS = 3;
     private static final int CLIENT_AGENTS = 3;
     private static final int DEFAULT_RATE = 600;
@@ -53,7 +58,6 @@ public enum Production {
     private static final int WRITE_PERCENT = 25;
     private static final int DISCOVERY_PERCENT = 30;
     private static final int MAX_IN_FLIGHT = 256;
-    private static final int WATCHERS = 200;
     private static final int FILL_CLIENTS = 8;
     private static final int MAX_FILL_FAILURES = 100;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -96,10 +100,7 @@ public enum Production {
             ProductionData.createToken(cluster.address());
             results.add(result("fill", "s", fill(data, filler), this == LARGE ? 0.5 : Double.NaN));
             System.err.println("  filled, with " + (term(cluster) - firstTerm) + " elections");
-            for (int watcher = 0; watcher < WATCHERS; watcher++) {
-                int number = watcher;
-                Thread.ofPlatform().daemon().start(() -> watch(data, balancer, number));
-            }
+            startWatches(data, balancer);
             results.addAll(applyLoad(data, settings, cluster, balancer, metrics));
             results.add(result(
                     "resident memory per server", "MB", megabytesEach(cluster, cluster.servers()), memoryBudget));
@@ -124,9 +125,7 @@ public enum Production {
     }
 
     private Servers.Settings clusterSettings(Settings settings) {
-        // All connections come from one address.
-        List<String> hcl =
-                new ArrayList<>(List.of("limits { http_max_conns_per_client = 1000 }", MetricsPoller.CONFIGURATION));
+        List<String> hcl = new ArrayList<>(List.of(CONNECTION_LIMIT, MetricsPoller.CONFIGURATION));
         if (this == ENDURANCE) {
             hcl.addAll(Maintenance.configuration(settings.endurance(), rate(settings) * WRITE_PERCENT / 100));
         }
@@ -137,7 +136,7 @@ public enum Production {
     }
 
     /** Writes the data, retrying failed transactions, and returns the time in seconds. */
-    private static double fill(ProductionData data, LoadBalancer balancer) throws IOException {
+    static double fill(ProductionData data, LoadBalancer balancer) throws IOException {
         long started = System.nanoTime();
         try (ExecutorService threads = Executors.newFixedThreadPool(FILL_CLIENTS)) {
             IntStream.range(0, data.transactions())
@@ -152,6 +151,12 @@ public enum Production {
             throw new IOException(balancer.failures() + " transactions failed during the fill");
         }
         return (System.nanoTime() - started) / 1e9;
+    }
+
+    /** Starts the blocking queries, which repeat until the load balancer is closed. */
+    static void startWatches(ProductionData data, LoadBalancer balancer) {
+        IntStream.range(0, WATCHERS)
+                .forEach(watcher -> Thread.ofPlatform().daemon().start(() -> watch(data, balancer, watcher)));
     }
 
     private static void watch(ProductionData data, LoadBalancer balancer, int watcher) {
@@ -216,7 +221,7 @@ public enum Production {
     }
 
     /** Sends a request that depends only on its number, so that every subject gets the same sequence. */
-    private void send(ProductionData data, LoadBalancer balancer, int dnsPort, long number) {
+    void send(ProductionData data, LoadBalancer balancer, int dnsPort, long number) {
         RandomGenerator random = new SplittableRandom(number);
         if (random.nextInt(100) >= DISCOVERY_PERCENT) {
             balancer.call(data.readOrWrite(random));

@@ -66,7 +66,7 @@ public final class Servers implements Target {
         this.neighbors = neighbors;
         this.executable = executable;
         this.settings = settings;
-        addresses = freeAddresses(settings.servers() + settings.clients(), HTTP);
+        addresses = new ArrayList<>(freeAddresses(settings.servers() + settings.clients(), HTTP));
         directory = Files.createTempDirectory("praetor-bench");
     }
 
@@ -115,7 +115,7 @@ public final class Servers implements Target {
                     // A client agent would cache the absence of the initial token.
                     servers.awaitWritable();
                 }
-                servers.processes.add(servers.launch(number));
+                servers.processes.add(servers.launch(number, List.of(executable)));
             }
             if (neighbors != null) {
                 // Standbys report their neighbors' leader.
@@ -151,7 +151,7 @@ public final class Servers implements Target {
         }
     }
 
-    private Process launch(int number) throws IOException {
+    private Process launch(int number, List<String> program) throws IOException {
         boolean server = number < settings.servers();
         Path serverDirectory = Files.createDirectories(directory.resolve("s" + number));
         Path configuration = serverDirectory.resolve("agent.json");
@@ -179,7 +179,8 @@ public final class Servers implements Target {
             limits.add(CpuLimit.tenthOfCore(settings.cgroup()));
             command.addAll(limits.getLast().commandPrefix());
         }
-        command.addAll(List.of(executable, "agent", "-config-file", configuration.toString()));
+        command.addAll(program);
+        command.addAll(List.of("agent", "-config-file", configuration.toString()));
         settings.hcl().forEach(fragment -> command.add("-hcl=" + fragment));
         if (settings.secured()) {
             command.add("-encrypt=" + GOSSIP_KEY);
@@ -209,18 +210,23 @@ public final class Servers implements Target {
     }
 
     private void awaitAll(String action, int pollMillis, IntPredicate ready) throws IOException, InterruptedException {
-        long started = System.nanoTime();
         for (int number = 0; number < processes.size(); number++) {
-            while (!ready.test(number)) {
-                if (!processes.get(number).isAlive()) {
-                    throw new IOException("an agent exited with status "
-                            + processes.get(number).exitValue() + "\n" + logTail(number));
-                }
-                if (System.nanoTime() - started > START_TIMEOUT_NANOS) {
-                    throw new IOException("an agent did not " + action + " within five minutes\n" + logTail(number));
-                }
-                TimeUnit.MILLISECONDS.sleep(pollMillis);
+            await(number, action, pollMillis, ready);
+        }
+    }
+
+    private void await(int number, String action, int pollMillis, IntPredicate ready)
+            throws IOException, InterruptedException {
+        long started = System.nanoTime();
+        while (!ready.test(number)) {
+            if (!processes.get(number).isAlive()) {
+                throw new IOException(
+                        "an agent exited with status " + processes.get(number).exitValue() + "\n" + logTail(number));
             }
+            if (System.nanoTime() - started > START_TIMEOUT_NANOS) {
+                throw new IOException("an agent did not " + action + " within five minutes\n" + logTail(number));
+            }
+            TimeUnit.MILLISECONDS.sleep(pollMillis);
         }
     }
 
@@ -316,6 +322,41 @@ public final class Servers implements Target {
         return addresses.indexOf(agent.getHostString());
     }
 
+    /**
+     * Starts another client agent, and returns its HTTP address once it accepts writes.
+     *
+     * @param program its executable, after any command that wraps it
+     */
+    public InetSocketAddress addClient(List<String> program) throws IOException, InterruptedException {
+        int number = addresses.size();
+        addresses.add(addresses.getFirst().replaceFirst("\\d+$", Integer.toString(number + 1)));
+        processes.add(launch(number, program));
+        await(number, "accept a write", 20, this::acceptsWrites);
+        return http(number);
+    }
+
+    /** Begins a planned restart, and waits for the agent to exit. Kills an agent that has no planned restarts. */
+    public void stopForRestart(InetSocketAddress agent) throws IOException, InterruptedException {
+        try (SimpleClient client = new SimpleClient(agent, REQUEST_TIMEOUT)) {
+            if (client.call(Requests.put("/v1/praetor/restart", "")).status() == 404) {
+                kill(agent);
+            }
+        }
+        if (!processes.get(number(agent)).waitFor(1, TimeUnit.MINUTES)) {
+            throw new IOException("an agent did not exit for a restart\n" + logTail(number(agent)));
+        }
+    }
+
+    /** Starts a stopped agent, and returns once it accepts writes. */
+    public void startAgain(InetSocketAddress agent, List<String> program) throws IOException, InterruptedException {
+        processes.set(number(agent), launch(number(agent), program));
+        await(number(agent), "accept a write", 20, this::acceptsWrites);
+    }
+
+    public void kill(InetSocketAddress agent) {
+        AgentProcess.kill(processes.get(number(agent)));
+    }
+
     /** Drains a follower, kills it with SIGKILL, and returns its HTTP address. */
     public InetSocketAddress killFollower(Consumer<InetSocketAddress> drain) throws IOException, InterruptedException {
         leader = findLeader();
@@ -341,7 +382,7 @@ public final class Servers implements Target {
 
     /** Restarts the last killed server and returns once all servers accept writes. */
     public void restartKilled() throws IOException, InterruptedException {
-        processes.set(killedServer, launch(killedServer));
+        processes.set(killedServer, launch(killedServer, List.of(executable)));
         awaitWritable();
         leader = findLeader();
     }
