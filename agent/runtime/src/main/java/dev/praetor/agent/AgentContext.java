@@ -33,6 +33,9 @@ final class AgentContext {
     /** On a larger machine, a client agent's HTTP API may need more than one core. */
     private static final int MAX_CORES_FOR_ONE_LOOP = 4;
 
+    /** A client agent's loops for HTTP, and for RPC, on a larger machine. Each loop holds over 1 MiB of buffers. */
+    private static final int CLIENT_LOOPS = 4;
+
     /** The startup configuration; see {@link #current()} for reloadable settings. */
     final RuntimeConfig config;
 
@@ -55,7 +58,7 @@ final class AgentContext {
      * The only event loop for HTTP, gRPC and RPC on a client agent with few cores, so that the thread that receives a
      * request also forwards it. Null if the HTTP API and the core each create their own loops.
      */
-    final @Nullable Loops sharedLoop;
+    private final @Nullable Loops sharedLoop;
 
     final Routes routes = new Routes();
     final LocalState localState = new LocalState();
@@ -130,9 +133,9 @@ final class AgentContext {
                 config.node().locality());
     }
 
-    /** Returns the event loops for a client agent's connections to servers. The caller closes them. */
+    /** Returns event loops for a client agent's HTTP API or its connections to servers. The caller closes them. */
     Loops clientLoops() {
-        return sharedLoop == null ? Loops.create(Runtime.getRuntime().availableProcessors()) : sharedLoop.borrow();
+        return sharedLoop == null ? Loops.create(CLIENT_LOOPS) : sharedLoop.borrow();
     }
 
     /** Returns the gossip pools, which open before the core starts. */

@@ -17,6 +17,7 @@ import dev.praetor.agent.telemetry.HttpTelemetry;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoHostPort;
 import dev.praetor.base.tls.ServerTls;
+import dev.praetor.rpc.Loops;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -59,7 +60,12 @@ final class HttpListeners {
         AuditLog audit = new AuditLog(agent.permissions, agent.tokens::ofRequests, agent.metrics, agent.clock);
         agent.lifecycle.onStart(Start.LISTEN, () -> audit.open(agent.config.settings()));
         agent.lifecycle.onStop(Stop.AUDIT, audit::close);
-        EventLoopGroup shared = agent.sharedLoop == null ? null : agent.sharedLoop.group();
+        EventLoopGroup shared = null;
+        if (!agent.config.node().server()) {
+            Loops loops = agent.clientLoops();
+            agent.lifecycle.onStop(Stop.RUNTIME, loops::close);
+            shared = loops.group();
+        }
         HttpTelemetry telemetry = new HttpTelemetry(agent.metrics, agent.config.get(AclKeys.ENABLED));
         HttpServer server = new HttpServer(agent.routes, settings, telemetry, audit, agent.clock, shared);
         HttpListeners listeners = new HttpListeners(server, agent.config, agent.tls::https);
