@@ -46,10 +46,12 @@ start_trained() {
     shift 3
     recording=-XX:AOTCacheOutput=$cache.new/$name.aot
     [ "$name" != peer ] || recording=-XX:TieredStopAtLevel=1
-    # Only a server needs the profiles that the optimizing compiler collects.
-    compilation=-XX:TieredStopAtLevel=1
-    # Lower thresholds would mark much more code as hot, and every server would compile it at startup.
-    [ "$name" != agent ] || compilation="$server_compilation -XX:CompileThresholdScaling=1"
+    # Only a server needs the profiles that the optimizing compiler collects. A method that ran at level 2 in training
+    # starts there too, as quick code without profiling, and is optimized only once it has been called very often.
+    compilation=-XX:TieredStopAtLevel=2
+    # Lower thresholds let a short run record most of a client's code.
+    [ "$name" != client ] || compilation="$compilation -XX:CompileThresholdScaling=0.2"
+    [ "$name" != agent ] || compilation=$inlining
     # shellcheck disable=SC2086
     "$jdk/bin/java" $flags $serial $compilation "$libraries" $server_sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
         "$recording" -cp "$classpath" $main agent -node "$name" \

@@ -32,7 +32,7 @@ public final class Training {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration TIME_PER_ROLE = Duration.ofSeconds(5);
 
-    /** Client and development agents use only the cached classes, which a short load is enough to load. */
+    /** A development agent uses only the cached classes, which a short load is enough to load. */
     private static final Duration BRIEF_TIME = Duration.ofMillis(500);
 
     private static final int RPC_PORT_OFFSET = 5;
@@ -105,7 +105,8 @@ public final class Training {
         if (kind.equals("agent")) {
             training.loadInBothRoles(Integer.parseInt(arguments[4]), token);
         } else {
-            new TrainingLoad(List.of(GoHosts.lookup(training.host, training.port)), token).run(BRIEF_TIME);
+            new TrainingLoad(List.of(GoHosts.lookup(training.host, training.port)), token)
+                    .run(kind.equals("dev") ? BRIEF_TIME : TIME_PER_ROLE);
         }
     }
 

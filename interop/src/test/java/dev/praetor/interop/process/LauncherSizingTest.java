@@ -110,8 +110,9 @@ final class LauncherSizingTest {
     @ParameterizedTest
     @CsvSource({
         "agent, 100, max, 36, Serial, true",
-        "agent, 128, max, 64, Serial, true",
-        "agent, 4096, max, 2048, Serial, false",
+        "agent, 127, max, 63, Serial, true",
+        "agent, 128, max, 64, G1, true",
+        "agent, 4096, max, 2048, G1, false",
         "agent -dev, 4096, max, 2048, Serial, false",
         "agent -server, 200, 10000, 100, Serial, true",
         "agent -server, 1024, 50000, 512, G1, false",
@@ -194,9 +195,12 @@ final class LauncherSizingTest {
 
     @Test
     void tunesAClientAgentOnlyIfItHasRoom() throws IOException {
-        String[] tuning = {"-XX:CompileThresholdScaling=0.2 ", "-XX:NewRatio=4 "};
-        assertThat(launch("", "agent")).contains(tuning).contains("-XX:-AOTReplayTraining ");
-        assertThat(launch("-Xmn64m", "agent")).doesNotContain("NewRatio");
+        String[] tuning = {"-XX:Tier2ProfileDelayFactor=", "-XX:+UseG1GC ", "-Xmn12m "};
+        assertThat(launch("", "agent")).contains(tuning).doesNotContain("-XX:-AOTReplayTraining ");
+        assertThat(launch("-Xmn64m", "agent")).doesNotContain("-Xmn12m");
+        assertThat(launch("-XX:+UseSerialGC", "agent")).doesNotContain("G1");
+        // The JVM would not start with a minimum above the default maximum.
+        assertThat(launch("-XX:MinHeapFreeRatio=50", "agent")).doesNotContain("MaxHeapFreeRatio");
         write("cgroup/memory.max", Long.toString(100 << 20));
         assertThat(launch("", "agent")).doesNotContain(tuning);
     }

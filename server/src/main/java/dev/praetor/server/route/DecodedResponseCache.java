@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * stored in decoded form, with its client encodings. Thread-safe.
  *
  * <p>A response is stored only after it has arrived several times. Most never do: the service changes first, or a
- * follower's response differs in its time of last contact. Storing those would fill the old generation with garbage.
+ * follower's response differs in its time of last contact. Storing those would keep the cache full, which takes
+ * more memory than the rest of a client agent's heap.
  */
 final class DecodedResponseCache {
 

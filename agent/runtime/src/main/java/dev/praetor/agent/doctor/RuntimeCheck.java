@@ -19,7 +19,7 @@ public final class RuntimeCheck {
         }
         if (server && runtime.sizedForClient()) {
             problems.add(Problem.CLIENT_JVM_OPTIONS.observed(
-                    node + " is a server with a client agent's JVM options, so GC pauses may cause elections"));
+                    node + " is a server with a client agent's JVM options, which slow it down"));
         }
         return problems.isEmpty() ? List.of(Observation.ok("runtime", java)) : problems;
     }

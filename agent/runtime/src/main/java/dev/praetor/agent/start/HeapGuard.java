@@ -2,6 +2,7 @@ package dev.praetor.agent.start;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.praetor.agent.config.NodeConfig;
+import dev.praetor.base.JavaRuntime;
 import dev.praetor.base.memory.HeapShare;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -45,24 +46,23 @@ public final class HeapGuard implements AutoCloseable {
     private static void monitor(NodeConfig node, Consumer<String> halt) {
         // On a Raft server, a full collection could cause an election.
         boolean mayPause = !node.server() || node.devMode();
-        HeapRule rule = new HeapRule();
-        if (!node.server()) {
-            // The objects from the startup cache are live. Counting them as garbage would cause an early collection.
-            rule.collected(used());
-        }
+        // The launcher gives a client agent a smaller young generation.
+        HeapRule rule = new HeapRule(JavaRuntime.current().sizedForClient() ? 16L << 20 : 64L << 20);
+        // The objects from the startup cache are live. Counting them as garbage would cause an early collection.
+        rule.collected(used());
+        long initialSize = Runtime.getRuntime().totalMemory();
         HeapWatch watch = new HeapWatch(millis());
-        Duration cpu = cpuTime();
         while (true) {
             try {
                 Thread.sleep(PERIOD);
             } catch (InterruptedException closed) {
                 return;
             }
-            Duration previous = cpu;
-            cpu = node.server() ? cpu : cpuTime();
-            double load = (double) cpu.minus(previous).toNanos() / PERIOD.toNanos();
-            boolean due = node.server() ? rule.isDue(used()) : rule.isDueOnClient(used(), HeapShare.heap(), load);
-            if (due && (mayPause || collectsConcurrently())) {
+            boolean due = rule.isDue(used()) && (mayPause || collectsConcurrently());
+            // Most of a server's heap is its state, which is costly to mark and outlasts any burst.
+            boolean mayShrink =
+                    !node.server() && rule.mayShrink(Runtime.getRuntime().totalMemory() - initialSize);
+            if (due || (mayShrink && collectsConcurrently())) {
                 System.gc();
                 rule.collected(used());
             }
@@ -96,10 +96,6 @@ public final class HeapGuard implements AutoCloseable {
                 halt.accept("the heap is full, with " + (liveBytes >> 20) + " of " + (limit >> 20) + " MiB in use; "
                         + RAISE_LIMIT);
         }
-    }
-
-    private static Duration cpuTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
     private static long millis() {

@@ -31,6 +31,9 @@ final class KnownInstances {
     /** The estimated size in bytes of a response, without its content. */
     private static final int ENTRY_OVERHEAD = 512;
 
+    /** The size in bytes that most DNS responses stay below. */
+    private static final int SMALL_ENCODING = 4096;
+
     private final @Unsigned long index;
     private final InstanceSet instances;
     private final HeapPool memory;
@@ -92,7 +95,7 @@ final class KnownInstances {
 
     /** A large encoding can be rebuilt, so it leaves half of the budget for instances. */
     private boolean chargeEncoding(long bytes) {
-        return (bytes <= ViewEncodings.SMALL_BYTES || memory.reserved() + bytes <= memory.limit() / 2) && charge(bytes);
+        return (bytes <= SMALL_ENCODING || memory.reserved() + bytes <= memory.limit() / 2) && charge(bytes);
     }
 
     private synchronized boolean charge(long bytes) {

@@ -11,6 +11,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.CachedEncodings;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.Method;
@@ -176,7 +177,7 @@ public final class SharedQueries implements Router {
                 && response.value().meta().index() == key.request().options().minQueryIndex();
         RpcResponse<CatalogResponse> shared =
                 watchers.size() > 1 && response.encodings().equals(Encodings.NONE)
-                        ? new RpcResponse<>(response.value(), new ViewEncodings(_ -> true))
+                        ? new RpcResponse<>(response.value(), new CachedEncodings())
                         : response;
         for (Watcher watcher : watchers) {
             if (timedOut && watcher.deadline - now > 0) {

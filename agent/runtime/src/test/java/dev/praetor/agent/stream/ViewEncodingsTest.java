@@ -1,15 +1,13 @@
 package dev.praetor.agent.stream;
 
 import static dev.praetor.agent.stream.ViewEncodings.ENTRY_OVERHEAD;
-import static dev.praetor.agent.stream.ViewEncodings.POPULAR_USES;
-import static dev.praetor.agent.stream.ViewEncodings.SMALL_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
 class ViewEncodingsTest {
 
-    private static final int LARGE = SMALL_BYTES + 1;
+    private static final int LARGE = 50_000;
 
     private long budget = 1 << 20;
     private long charged;
@@ -26,32 +24,18 @@ class ViewEncodingsTest {
     }
 
     @Test
-    void keepsASmallEncodingAtOnce() {
-        assertThat(get(SMALL_BYTES)).isSameAs(get(SMALL_BYTES));
-        assertThat(encodings.contains("json")).isTrue();
-        assertThat(charged).isEqualTo(ENTRY_OVERHEAD + SMALL_BYTES);
-    }
-
-    @Test
-    void sharesALargeEncodingButKeepsItOnlyOnceItIsPopular() {
+    void keepsAnEncodingFromItsSecondUse() {
         byte[] first = get(LARGE);
-        for (int uses = 1; uses < POPULAR_USES; uses++) {
-            assertThat(encodings.contains("json")).isFalse();
-            assertThat(charged).isEqualTo(ENTRY_OVERHEAD);
-            assertThat(get(LARGE)).isSameAs(first);
-        }
-
-        assertThat(encodings.contains("json")).isTrue();
+        assertThat(charged).isEqualTo(ENTRY_OVERHEAD);
         assertThat(get(LARGE)).isSameAs(first);
+        assertThat(encodings.contains("json")).isTrue();
         assertThat(charged).isEqualTo(ENTRY_OVERHEAD + LARGE);
     }
 
     @Test
-    void keepsNothingBeyondTheBudget() {
+    void sharesAnEncodingInUseButKeepsNothingBeyondTheBudget() {
         budget = ENTRY_OVERHEAD;
-        for (int uses = 0; uses <= POPULAR_USES; uses++) {
-            assertThat(get(LARGE)).hasSize(LARGE);
-        }
+        assertThat(get(LARGE)).hasSize(LARGE).isSameAs(get(LARGE));
         assertThat(encodings.get("dns", () -> new byte[] {1})).containsExactly(1);
         assertThat(encodings.get("dns", () -> new byte[] {2})).containsExactly(2);
 
