@@ -232,7 +232,7 @@ test('a candidate appears with its canaries, and is no rejection of the stored k
             await (name === 'key' ? checkAppearance : fitsInAllWidths)(page, `candidate-${name}`);
             await page.setViewportSize(DESKTOP);
         }
-        await expect(page.getByRole('region', { name: 'Instances' })).toContainText('1 trying a candidate');
+        await expect(page.getByRole('region', { name: 'Instances' })).toContainText('1 on a candidate');
     } finally {
         clearInterval(renewal);
     }

@@ -17,7 +17,7 @@ export interface ReportRow {
 export const LABELS: Readonly<Record<Outcome, string>> = {
     rejected: 'Rejected',
     'restart-needed': 'Restart needed',
-    canary: 'Trying a candidate',
+    canary: 'On a candidate',
     pending: 'Not reported yet',
     applied: 'Applied',
 };
