@@ -3,13 +3,13 @@ package dev.praetor.interop.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.praetor.interop.agent.EnrolledCluster;
 import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,86 +19,76 @@ import org.junit.jupiter.api.io.TempDir;
 final class CandidateApiTest {
 
     private static final String ID = "00000000-0000-4000-8000-00000000000";
-    private static final String SETTINGS = "agentless { agent_api = true }\nperformance { rpc_hold_timeout = \"1s\" }";
-    private static final String READ = "/v1/kv/shop/?recurse&stale";
+    private static final String READ = "/v1/kv/shop/?recurse";
 
     @TempDir
     private Path directory;
 
-    private String token = "";
-
     @Test
-    void guidesFollowerTriesCandidatesAndLosesThemWithTheLeader() throws IOException {
-        try (EnrolledCluster cluster = new EnrolledCluster(directory)) {
-            cluster.init(SETTINGS);
-            cluster.join("s2", true, SETTINGS);
-            TestAgent agent = cluster.agent("s2");
-            String secret = cluster.token(
-                    "key_prefix \"shop/\" { policy = \"write\" } service \"shop\" { policy = \"write\" }");
-            token = "&token=" + secret;
-            await().until(() -> agent.put("/v1/kv/shop/settings.json?" + token, settings(20))
-                            .statusCode()
-                    == 200);
-            Process follower = startFollower(agent, secret);
+    void guidesFollowerTriesCandidatesAndRestartsOnTheStoredVersion() throws IOException {
+        try (TestAgent agent = TestAgent.dev(directory, List.of("-hcl=agentless { agent_api = true }"))) {
+            agent.put("/v1/kv/shop/settings.json", settings(20));
+            await().until(() -> agent.put("/v1/agent/service/register", "{\"Name\": \"other\"}")
+                    .headers()
+                    .firstValue("X-Praetor-Owner")
+                    .isPresent());
+            Process follower = startFollower(agent);
             try {
                 awaitReport(agent, "applied", "none");
                 start(agent, 1, -1);
                 awaitReport(agent, "rejected", ID + 1);
-                assertThat(agent.delete("/v1/praetor/candidates?id=" + ID + 1 + token)
-                                .body())
+                assertThat(agent.delete("/v1/praetor/candidates?id=" + ID + 1).body())
                         .contains("canceled");
                 awaitReport(agent, "applied", "none");
 
                 start(agent, 2, 30);
                 awaitReport(agent, "applied", ID + 2);
-                assertThat(agent.get(READ + token).body()).contains(encoded(20));
-                assertThat(agent.put(
-                                        "/v1/praetor/candidate-store?prefix=shop&id=" + ID + 2 + token,
-                                        "{" + changes(30) + "}")
+                assertThat(agent.get(READ).body()).contains(encoded(20));
+                assertThat(agent.put("/v1/praetor/candidate-store?prefix=shop&id=" + ID + 2, "{" + changes(30) + "}")
                                 .body())
-                        .contains("\"Changed\":true");
+                        .contains("\"Changed\": true");
                 awaitReport(agent, "applied", "none");
-                assertThat(agent.put("/v1/praetor/candidate-renew?id=" + ID + 2 + token, "")
+                assertThat(agent.put("/v1/praetor/candidate-renew?id=" + ID + 2, "")
                                 .statusCode())
                         .isEqualTo(409);
 
                 start(agent, 3, 40);
-                String asCanary = READ + "&service-id=shop-1" + token;
-                await().until(() -> agent.get(asCanary).body().contains(encoded(40)));
-                cluster.agent(EnrolledCluster.FIRST).kill();
-                await().until(() -> agent.get(asCanary).statusCode() >= 500);
-                assertThat(agent.get(READ + token).body()).contains(encoded(30));
-                await().until(() -> !follower.isAlive());
+                awaitReport(agent, "applied", ID + 3);
+                follower.destroyForcibly();
+                follower = startFollower(agent);
+                await().until(() ->
+                        agent.get("/v1/praetor/candidates?ended").body().contains("canary-left"));
+                awaitReport(agent, "applied", "none");
             } finally {
                 follower.destroyForcibly();
             }
         }
     }
 
-    private Process startFollower(TestAgent agent, String secret) throws IOException {
+    private Process startFollower(TestAgent agent) throws IOException {
         String program =
                 GuideJobTest.fromGuide("(?s)file=shop.py\n(.*?)```").replace("http://127.0.0.1:8500", agent.url());
         ProcessBuilder builder = new ProcessBuilder("python3", "-c", program)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("follower.log").toFile());
-        builder.environment().put("CONSUL_HTTP_TOKEN", secret);
+        builder.environment().put("CONSUL_HTTP_TOKEN", "");
         return builder.start();
     }
 
     private void start(TestAgent agent, int number, int poolSize) {
-        HttpResponse<String> response = agent.put(
-                "/v1/praetor/candidates?prefix=shop&id=" + ID + number + token, """
+        HttpResponse<String> response =
+                agent.put("/v1/praetor/candidates?prefix=shop&id=" + ID + number, """
                     {%s, "Canaries": [{"Node": "agentless", "ServiceID": "shop-1"}]}
                     """.formatted(changes(poolSize)));
-        assertThat(response.body()).contains("\"State\":\"active\"", "\"Keys\":[\"shop/settings.json\"]");
+        assertThat(response.body()).contains("\"State\": \"active\"", "shop/settings.json");
     }
 
     private void awaitReport(TestAgent agent, String status, String candidate) {
         await().failFast(() ->
                         assertThat(directory.resolve("follower.log")).content().isEmpty())
                 .untilAsserted(() -> assertThat(
-                                agent.get("/v1/praetor/config-reports?" + token).body())
-                        .contains("\"Status\":\"" + status, "\"Candidate\":\"" + candidate, "\"Pending\":false"));
+                                agent.get("/v1/praetor/config-reports").body())
+                        .contains("\"Status\": \"" + status, "\"Candidate\": \"" + candidate, "\"Pending\": false"));
     }
 
     private static String changes(int poolSize) {

@@ -11,6 +11,9 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.kv.IndexedDirEntries;
+import dev.praetor.model.request.KeyRequest;
+import dev.praetor.model.request.QueryMetaBuilder;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.Caller;
@@ -28,7 +31,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -78,6 +84,16 @@ class StaleBoundTest {
                 .isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource({"canary, true, 404, 0", "canary, false, 500,", "other, false, 404, 5000"})
+    void onlyTheLeaderServesACandidate(String instance, boolean hasLeader, int status, @Nullable String lastContact)
+            throws Exception {
+        HttpResponse<String> response = get(new Servers(hasLeader), 0, "kv/a/?recurse&stale&service-id=" + instance);
+
+        assertThat(response.statusCode()).isEqualTo(status);
+        assertThat(response.headers().firstValue("X-Consul-LastContact")).isEqualTo(Optional.ofNullable(lastContact));
+    }
+
     /** Returns empty results. */
     private record Servers(boolean hasLeader) implements Router {
         @Override
@@ -85,6 +101,18 @@ class StaleBoundTest {
             boolean stale = method.routing().acceptsStale(request);
             if (!stale && !hasLeader) {
                 return Reply.failed(new RpcException(ErrorCode.NO_LEADER, "No cluster leader"));
+            }
+            if (request instanceof KeyRequest read && read.serviceId().equals("canary")) {
+                IndexedDirEntries tried = new IndexedDirEntries(
+                        null,
+                        new QueryMetaBuilder()
+                                .lastContact(Duration.ofSeconds(stale ? 5 : 0))
+                                .build(),
+                        null,
+                        new UUID(0, 1).toString());
+                @SuppressWarnings("unchecked") // The response type of every method that takes a KeyRequest.
+                R response = (R) tried;
+                return Reply.of(new RpcResponse<>(response, Encodings.NONE));
             }
             String json = "{\"Index\":2,\"LastContact\":"
                     + Duration.ofSeconds(stale ? 5 : 0).toNanos() + "}";
