@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * guards messages whose size depends on the stored data, where a fixed limit would reject results that fit.
  *
  * <p>An allocation counts twice: the serial collector needs contiguous space for it in one generation. Used memory
- * includes garbage, so a rejection is preceded by a full collection. The result of a collection is reused for a while,
+ * includes garbage, so a rejection is preceded by a collection. The result of a collection is reused for a while,
  * which keeps callers from forcing one after another. Thread-safe.
  */
 public final class Headroom {
@@ -20,7 +20,7 @@ public final class Headroom {
 
     /** The heap of this process. */
     public static final Headroom PROCESS =
-            new Headroom(HeapShare.heap(), HeapShare::used, System::gc, System::nanoTime);
+            new Headroom(HeapShare.heap(), HeapShare::used, Garbage::collect, System::nanoTime);
 
     private static final long MIN_REUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 

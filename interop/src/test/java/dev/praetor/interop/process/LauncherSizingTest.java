@@ -110,8 +110,8 @@ final class LauncherSizingTest {
     @ParameterizedTest
     @CsvSource({
         "agent, 100, max, 36, Serial, true",
-        "agent, 127, max, 63, Serial, true",
-        "agent, 128, max, 64, G1, true",
+        "agent, 128, max, 64, Serial, true",
+        "agent, 256, max, 128, G1, true",
         "agent, 4096, max, 2048, G1, false",
         "agent -dev, 4096, max, 2048, Serial, false",
         "agent -server, 200, 10000, 100, Serial, true",

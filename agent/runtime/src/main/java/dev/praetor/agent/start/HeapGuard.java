@@ -3,6 +3,7 @@ package dev.praetor.agent.start;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.praetor.agent.config.NodeConfig;
 import dev.praetor.base.JavaRuntime;
+import dev.praetor.base.memory.Garbage;
 import dev.praetor.base.memory.HeapShare;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -62,7 +63,11 @@ public final class HeapGuard implements AutoCloseable {
             // Most of a server's heap is its state, which is costly to mark and outlasts any burst.
             boolean mayShrink =
                     !node.server() && rule.mayShrink(Runtime.getRuntime().totalMemory() - initialSize);
-            if (due || (mayShrink && collectsConcurrently())) {
+            if (mayShrink && collectsConcurrently()) {
+                Garbage.collect();
+                rule.collected(used());
+            } else if (due) {
+                // The requests that made it due also drive the rest of G1's cycle.
                 System.gc();
                 rule.collected(used());
             }
