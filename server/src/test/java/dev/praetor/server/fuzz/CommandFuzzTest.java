@@ -11,7 +11,6 @@ import dev.praetor.consensus.Submission;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryHash;
 import dev.praetor.model.config.batch.ConfigBatchRequest;
-import dev.praetor.model.history.HistoryException;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.MigrationUpdate;
 import dev.praetor.model.operator.SystemMetadataEntry;
@@ -132,8 +131,7 @@ final class CommandFuzzTest {
             return;
         }
         Outcome<?> outcome = server.await(server.leader.router().call(call.method(), request, Caller.SELF));
-        if (outcome instanceof Outcome.Failure<?>(Throwable cause)
-                && !(cause instanceof RpcException || cause instanceof HistoryException)) {
+        if (outcome instanceof Outcome.Failure<?>(Throwable cause) && !(cause instanceof RpcException)) {
             throw new AssertionError(call.method().name() + " threw", cause);
         }
     }

@@ -21,6 +21,7 @@ import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.kv.SyncRequest;
 import dev.praetor.model.txn.TxnKVOp;
 import dev.praetor.model.txn.TxnRequest;
+import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.AclFilters;
@@ -47,7 +48,7 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
             CandidateSync request, @Nullable Command write, Permissions permissions) {
         StoredCandidate earlier = find(request.id());
         if (write == null) {
-            throw HistoryException.invalid("Nothing to try: the keys already have these values");
+            throw invalid("Nothing to try: the keys already have these values");
         }
         StoredCandidate row = row(request, write, canaries(request, permissions));
         if (earlier != null
@@ -58,14 +59,14 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
         String conflict = CandidateStateModule.conflict(
                 proposals.state(), row.candidate(), other -> describe(other, permissions));
         if (conflict != null) {
-            throw HistoryException.conflict(conflict);
+            throw conflict(conflict);
         }
         return proposals
                 .dryRun(write)
                 .then(_ -> proposals.propose(new Command(CandidateStateModule.START, row), ""))
                 .map(applied -> {
                     if (applied.result() instanceof String lateConflict) {
-                        throw HistoryException.conflict(lateConflict);
+                        throw conflict(lateConflict);
                     }
                     return response(require(request.id()), permissions);
                 });
@@ -75,7 +76,7 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
     public void requireTried(CandidateSync request, @Nullable Command write) {
         StoredCandidate tried = requireActive(request.id());
         if (write == null || !tried.hasSameChanges(row(request, write, List.of()))) {
-            throw HistoryException.conflict("Nothing was written: candidate " + request.id()
+            throw conflict("Nothing was written: candidate " + request.id()
                     + " has other changes. Send those that started it");
         }
     }
@@ -113,7 +114,7 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
     private List<Canary> canaries(CandidateSync request, Permissions permissions) {
         int count = request.canaries().size();
         if (count == 0 || count > Candidate.MAX_CANARIES) {
-            throw HistoryException.invalid(
+            throw invalid(
                     "Invalid Canaries: there are " + count + ", but a candidate needs 1 to " + Candidate.MAX_CANARIES);
         }
         StateSnapshot state = proposals.state();
@@ -121,8 +122,8 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
         for (Canary named : request.canaries()) {
             ServiceInstance instance = CatalogReads.service(state, named.node(), named.serviceId());
             if (instance == null) {
-                throw HistoryException.conflict("Unknown service ID " + quote(named.serviceId()) + " on node "
-                        + quote(named.node()) + ". Choose a registered instance as the canary");
+                throw conflict("Unknown service ID " + quote(named.serviceId()) + " on node " + quote(named.node())
+                        + ". Choose a registered instance as the canary");
             }
             NodeService service = instance.service();
             new StoredPermissions(permissions, state).requireOnStored(Resource.SERVICE, Access.READ, service.service());
@@ -169,7 +170,7 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
 
     private @Nullable StoredCandidate find(String id) {
         if (!Candidate.isId(id)) {
-            throw HistoryException.invalid("Invalid candidate ID " + quote(id) + ": pass a UUID in lowercase");
+            throw invalid("Invalid candidate ID " + quote(id) + ": pass a UUID in lowercase");
         }
         return Candidates.find(proposals.state(), id);
     }
@@ -177,7 +178,7 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
     private StoredCandidate require(String id) {
         StoredCandidate row = find(id);
         if (row == null) {
-            throw HistoryException.conflict("Unknown candidate " + id
+            throw conflict("Unknown candidate " + id
                     + ": it never started, ended long ago or was removed by a snapshot restore");
         }
         return row;
@@ -196,8 +197,8 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
             case Candidate.EXPIRED -> "it was not renewed for " + Candidate.TTL.toSeconds() + " seconds";
             default -> "it was canceled";
         };
-        throw HistoryException.conflict("Candidate " + id + " ended at index "
-                + Long.toUnsignedString(candidate.modifyIndex()) + ", because " + cause);
+        throw conflict("Candidate " + id + " ended at index " + Long.toUnsignedString(candidate.modifyIndex())
+                + ", because " + cause);
     }
 
     private static RpcResponse<Candidate> response(StoredCandidate row, Permissions permissions) {
@@ -216,5 +217,13 @@ public record CandidateWrites(Proposals proposals, Clock clock) {
 
     private static String quote(String text) {
         return GoQuote.quote(Excerpt.of(text));
+    }
+
+    private static RpcException invalid(String reason) {
+        return RpcException.from(HistoryException.invalid(reason));
+    }
+
+    private static RpcException conflict(String reason) {
+        return RpcException.from(HistoryException.conflict(reason));
     }
 }
