@@ -49,8 +49,6 @@ start_trained() {
     # Only a server needs the profiles that the optimizing compiler collects. A method that ran at level 2 in training
     # starts there too, as quick code without profiling, and is optimized only once it has been called very often.
     compilation=-XX:TieredStopAtLevel=2
-    # Lower thresholds let a short run record most of a client's code.
-    [ "$name" != client ] || compilation="$compilation -XX:CompileThresholdScaling=0.2"
     [ "$name" != agent ] || compilation=$inlining
     # shellcheck disable=SC2086
     "$jdk/bin/java" $flags $serial $compilation "$libraries" $server_sizes $any_processor -XX:CompileCommandFile="$home/lib/not-trained" \
