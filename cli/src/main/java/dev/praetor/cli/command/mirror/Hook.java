@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * The command of {@code -check} or {@code -reload}. Its output goes only to the mirror's own streams.
@@ -16,12 +17,21 @@ import java.util.Map;
  */
 record Hook(String flag, String script, Duration timeout, Terminal terminal) {
 
+    private static final Duration GUARD_INTERVAL = Duration.ofSeconds(1);
+
+    /** Called repeatedly during a slow command. Throws if the command's version is no longer wanted. */
+    interface Guard {
+        Guard NONE = () -> {};
+
+        void check() throws RejectedException;
+    }
+
     boolean isSet() {
         return !script.isBlank();
     }
 
-    /** Runs the command, if there is one. A timeout or an interrupt kills it with its descendants. */
-    void run(Map<String, String> environment) throws RejectedException, InterruptedException {
+    /** Runs the command, if there is one. A timeout, the guard or an interrupt kills it with its descendants. */
+    void run(Map<String, String> environment, Guard guard) throws RejectedException, InterruptedException {
         if (!isSet()) {
             return;
         }
@@ -29,13 +39,27 @@ record Hook(String flag, String script, Duration timeout, Terminal terminal) {
         List<String> command = GoExec.shell(Map.of(), script);
         try (CommandProcess process =
                 CommandProcess.start(terminal, command, false, environment, new CommandProcess.Input.None())) {
-            int code =
-                    process.await(timeout).orElseThrow(() -> failure("timed out after " + GoDuration.format(timeout)));
+            int code = await(process, guard);
             if (code != 0) {
                 throw failure("failed with exit code " + code);
             }
         } catch (IOException e) {
             throw failure("could not start: " + e.getMessage());
+        }
+    }
+
+    private int await(CommandProcess process, Guard guard) throws RejectedException, InterruptedException {
+        long started = System.nanoTime();
+        while (true) {
+            long left = timeout.toNanos() - (System.nanoTime() - started);
+            OptionalInt code = process.await(Duration.ofNanos(Math.clamp(left, 1, GUARD_INTERVAL.toNanos())));
+            if (code.isPresent()) {
+                return code.getAsInt();
+            }
+            if (left <= GUARD_INTERVAL.toNanos()) {
+                throw failure("timed out after " + GoDuration.format(timeout));
+            }
+            guard.check();
         }
     }
 

@@ -54,10 +54,10 @@ final class Installer {
      *
      * @param candidate the candidate's ID, or empty for the stored version
      */
-    Result offer(StoredKeys keys, String candidate) throws InterruptedException {
+    Result offer(StoredKeys keys, String candidate, Hook.Guard guard) throws InterruptedException {
         String offer = candidate + " " + keys.isIncomplete() + " " + Fingerprint.ofContent(keys);
         if (!offer.equals(lastOffer) || !lastResult.isFinal()) {
-            lastResult = tryInstall(keys, !candidate.isEmpty());
+            lastResult = tryInstall(keys, !candidate.isEmpty(), guard);
             lastOffer = offer;
             logResult(keys, candidate);
         }
@@ -86,10 +86,10 @@ final class Installer {
         }
     }
 
-    private Result tryInstall(StoredKeys keys, boolean isCandidate) throws InterruptedException {
+    private Result tryInstall(StoredKeys keys, boolean isCandidate, Hook.Guard guard) throws InterruptedException {
         try {
             requireUsable(keys, isCandidate);
-            return install(keys, isCandidate);
+            return install(keys, isCandidate, guard);
         } catch (RejectedException e) {
             return new Result(Status.REJECTED, e.reason());
         } catch (IOException e) {
@@ -116,18 +116,18 @@ final class Installer {
         }
     }
 
-    private Result install(StoredKeys keys, boolean isCandidate)
+    private Result install(StoredKeys keys, boolean isCandidate, Hook.Guard guard)
             throws IOException, RejectedException, InterruptedException {
         Path version = versions.find(keys);
         if (version == null) {
             version = versions.stage(keys);
-            check.run(Map.of("PRAETOR_STAGED", version.toString()));
+            check.run(Map.of("PRAETOR_STAGED", version.toString()), guard);
         }
         if (!versions.hasGood()) {
             versions.markGood(version);
         }
         try {
-            activate(version);
+            activate(version, guard);
         } catch (RejectedException e) {
             return new Result(version.equals(versions.good()) ? Status.NOT_RELOADED : Status.REJECTED, e.reason());
         }
@@ -144,7 +144,7 @@ final class Installer {
                 if (!good.equals(versions.current())) {
                     log.info("Returning to the last good version");
                 }
-                activate(good);
+                activate(good, Hook.Guard.NONE);
             }
             return true;
         } catch (IOException e) {
@@ -156,10 +156,10 @@ final class Installer {
     }
 
     /** A run without {@code -reload}, as in a boot script, leaves the reload to the next run that has the flag. */
-    private void activate(Path version) throws IOException, RejectedException, InterruptedException {
+    private void activate(Path version, Hook.Guard guard) throws IOException, RejectedException, InterruptedException {
         versions.switchTo(version);
         if (reload.isSet() && versions.needsReload()) {
-            reload.run(Map.of());
+            reload.run(Map.of(), guard);
             versions.markReloaded();
         }
     }

@@ -26,6 +26,9 @@ final class Mirror {
     /** Longer than the servers block a canary's query, because slow commands may have used up the allowed silence. */
     private static final Duration MIN_CANARY_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final String SILENCE =
+            "the mirror could not read the keys for " + GoDuration.format(Candidate.MAX_SILENCE);
+
     private static final long SMALL_HEAP_BYTES = 32 << 20;
 
     private final MirrorClient client;
@@ -118,7 +121,8 @@ final class Mirror {
             warnedOfFiltering = AclFiltering.POSSIBLE.report(AclFiltering.Listing.KEYS, log.terminal());
         }
         Revision revision = read.revision();
-        Installer.Result result = installer.offer(read.keys(), revision.candidate());
+        Hook.Guard guard = revision.candidate().isEmpty() ? Hook.Guard.NONE : () -> requireActive(revision.candidate());
+        Installer.Result result = installer.offer(read.keys(), revision.candidate(), guard);
         liveCandidate = result.isInPlace() && !revision.candidate().isEmpty() ? revision : null;
         justRestored = false;
         report(revision, result.reason());
@@ -127,10 +131,25 @@ final class Mirror {
         return result;
     }
 
+    /** Otherwise a hanging reload would keep an ended candidate live, and a slow check would switch to one. */
+    private void requireActive(String candidate) throws RejectedException {
+        try {
+            Read read = client.await(0, Duration.ZERO, MIN_CANARY_TIMEOUT);
+            if (!read.revision().candidate().equals(candidate)) {
+                throw new RejectedException("the candidate ended while -check or -reload was running");
+            }
+            respondedNanos = System.nanoTime();
+        } catch (ClientException e) {
+            if (silenceLeftNanos() == 0) {
+                throw new RejectedException(SILENCE);
+            }
+        }
+    }
+
     /** Returns the delay before the next query. */
     private Duration afterFailedRead() throws InterruptedException {
         if ((liveCandidate != null && silenceLeftNanos() == 0) || installer.needsRestore()) {
-            restore("the mirror could not read the keys for " + GoDuration.format(Candidate.MAX_SILENCE));
+            restore(SILENCE);
         }
         Duration delay = pacing.failed(ThreadLocalRandom.current());
         return liveCandidate == null ? delay : Duration.ofNanos(Math.min(delay.toNanos(), silenceLeftNanos()));

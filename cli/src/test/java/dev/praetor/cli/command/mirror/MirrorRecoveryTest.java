@@ -151,6 +151,20 @@ class MirrorRecoveryTest {
         assertThat(mirror.takeCalls()).containsExactly("check invalid", "reload one");
     }
 
+    @ParameterizedTest
+    @CsvSource({"-check, $PRAETOR_STAGED", "-reload, mirror/current"})
+    void killsAHangingCommandWhenItsCandidateEnds(String flag, String directory) {
+        served = new Served(2, "one", "two");
+        String hang = "%s=cd '%s'; grep -q one \"%s/conf\" || { touch hanging; sleep 3600; }"
+                .formatted(flag, root, directory);
+        mirror.start(address, "-service-id=app", "-timeout=1h", hang);
+        await().until(() -> Files.exists(root.resolve("hanging")));
+        served = new Served(3, "one", "");
+        awaitReport("applied", Candidate.NONE);
+        assertThat(reports).anySatisfy(report -> assertThat(report).contains("rejected", "the candidate ended", ID));
+        assertThat(mirror.file("conf")).hasContent("one");
+    }
+
     @Test
     void leavesACandidateWhenItStops() throws IOException {
         becomeCanary();
