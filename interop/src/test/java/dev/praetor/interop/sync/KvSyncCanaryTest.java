@@ -112,7 +112,7 @@ final class KvSyncCanaryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"invalid, rejected  read ***", "unreachable, critical"})
+    @CsvSource({"invalid, rejected  read ***", "unreachable, critical  health check \"shop-1\" started to fail"})
     void aBadChangeReachesOneInstance(String value, String verdict) throws IOException {
         String before = shop.listing();
         shop.file("db", value);

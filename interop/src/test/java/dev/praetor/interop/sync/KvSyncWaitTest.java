@@ -156,7 +156,7 @@ final class KvSyncWaitTest {
         String prefix = shop.prefix();
         Result result = sync(() -> register("shop-1", "critical"), "-yes", "-wait=1m");
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.output()).contains("shop-1 on N  critical");
+        assertThat(result.output()).contains("shop-1 on N  critical  health check \"shop-1\" started to fail");
         assertThat(shop.value("pool")).isEqualTo("-1");
 
         String command = result.output()

@@ -14,6 +14,7 @@ import dev.praetor.model.wire.Unsigned;
  *     to report on the start or end of a candidate
  * @param rejectedSince in a rejection of the stored version, the index of the first in this run of rejections; else 0
  * @param acceptedIndex in such a rejection, the index of the last version that was not rejected; 0 if unknown
+ * @param criticalCheck the ID of one of the instance's own critical checks; a node's would need {@code node:read}
  */
 @GoStruct("InstanceReport")
 public record InstanceReport(
@@ -29,7 +30,8 @@ public record InstanceReport(
         @Unsigned long modifyIndex,
         @OmitEmpty String candidate,
         @OmitEmpty @Unsigned long rejectedSince,
-        @OmitEmpty @Unsigned long acceptedIndex) {
+        @OmitEmpty @Unsigned long acceptedIndex,
+        @OmitEmpty String criticalCheck) {
 
     public InstanceReport(
             String node,
@@ -42,7 +44,7 @@ public record InstanceReport(
             String health,
             boolean pending,
             @Unsigned long modifyIndex) {
-        this(node, serviceId, serviceName, prefix, index, status, reason, health, pending, modifyIndex, "", 0, 0);
+        this(node, serviceId, serviceName, prefix, index, status, reason, health, pending, modifyIndex, "", 0, 0, "");
     }
 
     /** Returns whether the instance will report again if this key is written or deleted. */
@@ -62,7 +64,7 @@ public record InstanceReport(
     /** Returns this report without the reason and the names of its instance. */
     public InstanceReport redacted() {
         return new InstanceReport(
-                "", "", "", prefix, index, status, "", health, pending, 0, candidate, rejectedSince, acceptedIndex);
+                "", "", "", prefix, index, status, "", health, pending, 0, candidate, rejectedSince, acceptedIndex, "");
     }
 
     public boolean isRedacted() {

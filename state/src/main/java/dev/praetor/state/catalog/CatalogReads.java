@@ -126,6 +126,17 @@ public final class CatalogReads {
         return worst;
     }
 
+    /** Returns the ID of the first of an instance's own checks that is critical, or an empty string. */
+    public static String criticalCheck(StateReader state, ServiceInstance instance) {
+        for (HealthCheck check :
+                checks(state, instance.node(), instance.service().id())) {
+            if (check.isCritical()) {
+                return check.checkId();
+            }
+        }
+        return "";
+    }
+
     /** Returns whether node metadata contains all pairs of a filter. */
     static boolean matches(@Nullable Map<String, String> meta, Map<String, String> filter) {
         return filter.isEmpty() || (meta != null && meta.entrySet().containsAll(filter.entrySet()));

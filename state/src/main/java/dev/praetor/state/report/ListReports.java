@@ -125,7 +125,8 @@ public record ListReports(String prefix, boolean isKey, String node, String serv
                 row.modifyIndex(),
                 report.candidate(),
                 history.rejectedSince(),
-                history.acceptedIndex());
+                history.acceptedIndex(),
+                CatalogReads.criticalCheck(snapshot, instance));
     }
 
     private static boolean isPending(StateSnapshot snapshot, ConfigReport report) {

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.kv;
 
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.report.ConfigReport;
 import dev.praetor.model.report.InstanceReport;
 import java.util.LinkedHashMap;
@@ -50,6 +51,13 @@ record Follower(Id id, List<InstanceReport> reports) {
 
     private static boolean isCritical(InstanceReport report) {
         return report.health().equals(Verdict.CRITICAL);
+    }
+
+    /** Names the check but omits its output, which may quote a secret. */
+    Verdict turnedCritical() {
+        String check = reports.getFirst().criticalCheck();
+        String name = check.isEmpty() ? "a health check" : "health check " + GoQuote.quote(check);
+        return Verdict.of(id, Verdict.CRITICAL, name + " started to fail");
     }
 
     /** Returns the reports that are still expected on a version. None is expected from a critical instance. */

@@ -74,7 +74,7 @@ final class Rollout implements Judgment {
     private final Blame blame;
     private final List<Follower> healthyBefore;
     private final Set<Follower.Id> seenHealthy = new HashSet<>();
-    private final Set<Follower.Id> turnedCritical = new HashSet<>();
+    private final Map<Follower.Id, Verdict> turnedCritical = new LinkedHashMap<>();
     private final Map<Follower.Id, Verdict> verdicts = new LinkedHashMap<>();
     private Set<Follower.Id> borrowed = Set.of();
     private Phase phase = Phase.WAITING;
@@ -133,7 +133,7 @@ final class Rollout implements Judgment {
                 .collect(Collectors.toSet());
         current.keySet().removeAll(borrowed);
         seenHealthy.retainAll(current.keySet());
-        turnedCritical.retainAll(current.keySet());
+        turnedCritical.keySet().retainAll(current.keySet());
         verdicts.replaceAll((id, verdict) -> verdict.isAccepted() ? verdict : Verdict.of(id, Verdict.LEFT, ""));
         borrowed.forEach(id -> verdicts.put(id, Verdict.of(id, Verdict.PENDING, "")));
         current.values().forEach(this::judge);
@@ -147,7 +147,7 @@ final class Rollout implements Judgment {
         if (!follower.isCritical() && !blame.wasCritical(id)) {
             seenHealthy.add(id);
         } else if (seenHealthy.contains(id)) {
-            turnedCritical.add(id);
+            turnedCritical.putIfAbsent(id, follower.turnedCritical());
         }
         Verdict verdict = follower.state(hasSeen);
         for (InstanceReport report : follower.reports()) {
@@ -164,8 +164,8 @@ final class Rollout implements Judgment {
         if (verdict.isAccepted()) {
             blame.accepted(follower);
         }
-        if (turnedCritical.contains(id)) {
-            verdicts.put(id, Verdict.of(id, Verdict.CRITICAL, "a health check started to fail"));
+        if (turnedCritical.containsKey(id)) {
+            verdicts.put(id, turnedCritical.get(id));
         } else if (verdict.is(Verdict.CRITICAL)) {
             // It was already critical or is still starting, which says nothing about the change.
             verdicts.remove(id);

@@ -115,10 +115,7 @@ final class Trial implements Judgment {
                         state,
                         "a canary needs a restart to use the values, so it cannot try them. Run without -canary");
             case Verdict.CRITICAL ->
-                object(
-                        id,
-                        Verdict.of(id, Verdict.CRITICAL, "a health check started to fail"),
-                        "a canary turned critical");
+                object(id, Objects.requireNonNull(canary).turnedCritical(), "a canary turned critical");
             case Verdict.LEFT -> object(id, state, "a canary has left");
             default -> {
                 if (applied.contains(id)) {

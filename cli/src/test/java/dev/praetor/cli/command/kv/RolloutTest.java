@@ -262,7 +262,7 @@ final class RolloutTest {
     @Test
     void aCanaryOfAnotherJobIsAwaitedButNotBlamed() {
         InstanceReport borrowed = new InstanceReport(
-                "node", "a", "shop", "shop/", LATER, "rejected", "", "critical", false, LATER, "other", 0, 0);
+                "node", "a", "shop", "shop/", LATER, "rejected", "", "critical", false, LATER, "other", 0, 0, "");
         for (boolean returns : List.of(true, false)) {
             Rollout rollout = start(0, applied("a", OLD), applied("b", OLD));
             assertThat(step(rollout, 1, borrowed, applied("b", WRITTEN))).isEqualTo(Result.UNDECIDED);

@@ -33,7 +33,8 @@ final class TrialTest {
                 modified,
                 candidate,
                 0,
-                0);
+                0,
+                "");
     }
 
     private static InstanceReport stored(String id) {
