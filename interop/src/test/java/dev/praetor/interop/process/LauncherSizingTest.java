@@ -205,6 +205,14 @@ final class LauncherSizingTest {
         assertThat(launch("", "agent")).doesNotContain(tuning);
     }
 
+    /** The JVM would not start if such a file named another collector than the launcher. */
+    @ParameterizedTest
+    @ValueSource(strings = {"@options", "-XX:VMOptionsFile=options", "-XX:Flags=options", "-XX:MaxRAM=64m"})
+    void aClientAgentWithAnUnknownHeapUsesTheSerialCollector(String option) {
+        assertThat(launch(option, "agent")).contains("+UseSerialGC").doesNotContain("G1");
+        assertThat(launch(option, "agent -server")).contains("+UseG1GC");
+    }
+
     @Test
     void regionsHoldSeveralValuesOfTheMaximumSize() {
         assertThat(launch("-Xmx512m", "agent -server")).contains("-XX:G1HeapRegionSize=4m ");
