@@ -22,7 +22,7 @@ public final class Garbage {
     private static final int MAX_FILLERS = 5_000;
 
     @SuppressWarnings("UnusedVariable") // keeps the compiler from removing the allocations
-    private static volatile byte[] filler = {};
+    private volatile byte[] filler = {};
 
     private Garbage() {}
 
@@ -31,12 +31,12 @@ public final class Garbage {
         System.gc();
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             if (collector.getName().equals("G1 Young Generation")) {
-                collectMarkedRegions(collector);
+                new Garbage().collectMarkedRegions(collector);
             }
         }
     }
 
-    private static void collectMarkedRegions(GarbageCollectorMXBean young) {
+    private void collectMarkedRegions(GarbageCollectorMXBean young) {
         long previous = Long.MAX_VALUE;
         for (int round = 0; round < MAX_COLLECTIONS && provoke(young); round++) {
             long used = HeapShare.used();
@@ -48,7 +48,7 @@ public final class Garbage {
     }
 
     /** Returns whether a collection ran. */
-    private static boolean provoke(GarbageCollectorMXBean young) {
+    private boolean provoke(GarbageCollectorMXBean young) {
         long before = young.getCollectionCount();
         for (int count = 0; count < MAX_FILLERS && young.getCollectionCount() == before; count++) {
             filler = new byte[FILLER_BYTES];

@@ -2,7 +2,6 @@ package dev.praetor.agent.start;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.praetor.agent.config.NodeConfig;
-import dev.praetor.base.JavaRuntime;
 import dev.praetor.base.memory.Garbage;
 import dev.praetor.base.memory.HeapShare;
 import java.lang.management.GarbageCollectorMXBean;
@@ -47,10 +46,7 @@ public final class HeapGuard implements AutoCloseable {
     private static void monitor(NodeConfig node, Consumer<String> halt) {
         // On a Raft server, a full collection could cause an election.
         boolean mayPause = !node.server() || node.devMode();
-        // The launcher gives a client agent a smaller young generation.
-        HeapRule rule = new HeapRule(JavaRuntime.current().sizedForClient() ? 16L << 20 : 64L << 20);
-        // The objects from the startup cache are live. Counting them as garbage would cause an early collection.
-        rule.collected(used());
+        HeapRule rule = new HeapRule();
         long initialSize = Runtime.getRuntime().totalMemory();
         HeapWatch watch = new HeapWatch(millis());
         while (true) {

@@ -10,28 +10,25 @@ package dev.praetor.agent.start;
  */
 final class HeapRule {
 
+    /** The garbage always tolerated, in bytes. Below this, a collection is not worth its cost. */
+    static final long ALLOWANCE = 64L << 20;
+
     /** The number of samples between periodic collections. */
     static final int PERIOD = 12;
 
-    private final long allowance;
     private long live;
     private long samples;
-
-    /** @param allowance the garbage that is always tolerated, in bytes, which must exceed the young generation */
-    HeapRule(long allowance) {
-        this.allowance = allowance;
-    }
 
     /** Records the heap usage and returns whether a collection is due. */
     boolean isDue(long used) {
         samples++;
         live = Math.min(live, used);
-        return used > live + live / 2 + allowance;
+        return used > live + live / 2 + ALLOWANCE;
     }
 
     /** Returns whether a periodic collection is due for a heap that is this much larger than it was at the start. */
     boolean mayShrink(long growth) {
-        return samples >= PERIOD && growth > 2 * allowance;
+        return samples >= PERIOD && growth > ALLOWANCE / 2;
     }
 
     /** Records the heap usage after a collection. */

@@ -7,25 +7,24 @@ import org.junit.jupiter.api.Test;
 class HeapRuleTest {
 
     private static final long MEGABYTE = 1 << 20;
-    private static final long ALLOWANCE = 16 * MEGABYTE;
 
     @Test
     void leavesASmallHeapAlone() {
-        assertThat(new HeapRule(ALLOWANCE).isDue(ALLOWANCE)).isFalse();
+        assertThat(new HeapRule().isDue(HeapRule.ALLOWANCE)).isFalse();
     }
 
     @Test
     void isDueOnceGarbageExceedsHalfOfLiveData() {
-        HeapRule rule = new HeapRule(ALLOWANCE);
+        HeapRule rule = new HeapRule();
         rule.collected(100 * MEGABYTE);
 
-        assertThat(rule.isDue(150 * MEGABYTE + ALLOWANCE)).isFalse();
-        assertThat(rule.isDue(151 * MEGABYTE + ALLOWANCE)).isTrue();
+        assertThat(rule.isDue(150 * MEGABYTE + HeapRule.ALLOWANCE)).isFalse();
+        assertThat(rule.isDue(151 * MEGABYTE + HeapRule.ALLOWANCE)).isTrue();
     }
 
     @Test
     void isNotDueAgainRightAfterACollectionThatFreedNothing() {
-        HeapRule rule = new HeapRule(ALLOWANCE);
+        HeapRule rule = new HeapRule();
         rule.collected(1000 * MEGABYTE);
 
         assertThat(rule.isDue(1000 * MEGABYTE)).isFalse();
@@ -33,7 +32,7 @@ class HeapRuleTest {
 
     @Test
     void collectsAGrownHeapPeriodicallyWhileUsageIsLevel() {
-        HeapRule rule = new HeapRule(ALLOWANCE);
+        HeapRule rule = new HeapRule();
         for (int round = 0; round < 2; round++) {
             rule.collected(300 * MEGABYTE);
             for (int sample = 0; sample < HeapRule.PERIOD; sample++) {
@@ -47,7 +46,7 @@ class HeapRuleTest {
 
     @Test
     void countsMemoryThatIsFreedAfterMarking() {
-        HeapRule rule = new HeapRule(ALLOWANCE);
+        HeapRule rule = new HeapRule();
         rule.collected(1000 * MEGABYTE);
 
         assertThat(rule.isDue(400 * MEGABYTE)).isFalse();
