@@ -29,7 +29,7 @@ final class JsonFormatTest {
             setup grpc, snapshot restore, tls ca rotate\
             """,
             "runs until it is stopped, or passes on another program's output",
-            "agent, connect envoy, connect envoy pipe-bootstrap, connect proxy, exec, lock, snapshot agent",
+            "agent, connect envoy, connect envoy pipe-bootstrap, connect proxy, exec, kv mirror, lock, snapshot agent",
             "writes files",
             "debug, snapshot save, tls ca create, tls cert create",
             "prints one value that other programs take as it is",
