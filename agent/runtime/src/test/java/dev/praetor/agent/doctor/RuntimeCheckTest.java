@@ -42,6 +42,6 @@ class RuntimeCheckTest {
     void warnsAboutAServerWithTheOptionsOfAClient() {
         assertThat(check("99", true, true).fix()).isEqualTo("Start the agent with the -server flag");
         assertThat(check("99", false, true).level()).isEqualTo("ok");
-        assertThat(check("25", true, true).message()).contains("vulnerabilities", "GC pauses");
+        assertThat(check("25", true, true).message()).contains("vulnerabilities", "a client agent's JVM options");
     }
 }
