@@ -7,6 +7,7 @@ import dev.praetor.protocol.Encodings;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.RpcResponse;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A response is stored only after it has arrived several times. Most never do: the service changes first, or a
  * follower's response differs in its time of last contact. Storing those would keep the cache full, which takes
  * more memory than the rest of a client agent's heap.
+ *
+ * <p>The cache cannot tell when a stored response is outdated, so it is emptied after a number of misses. A response that
+ * is still current has kept its count, and is stored again on its next arrival.
  */
 final class DecodedResponseCache {
 
@@ -41,6 +45,18 @@ final class DecodedResponseCache {
     private volatile @Nullable AtomicLongArray arrivals;
 
     private final BoundedCache<Received, RpcResponse<?>> replies = new BoundedCache<>(MAX_RESPONSES, MAX_BYTES);
+
+    private final AtomicInteger misses = new AtomicInteger();
+    private final int maxMisses;
+
+    DecodedResponseCache() {
+        this(MAX_RESPONSES);
+    }
+
+    /** @param maxMisses the number of unpopular responses after which the cache is emptied */
+    DecodedResponseCache(int maxMisses) {
+        this.maxMisses = maxMisses;
+    }
 
     /** The raw response to a method. */
     private record Received(String method, byte[] body, int hash) {
@@ -81,6 +97,8 @@ final class DecodedResponseCache {
         RpcResponse<R> created = new RpcResponse<>(CallBodies.decode(body, method.replyCodec()), new CachedEncodings());
         if (countArrival(received.hash()) >= POPULAR_ARRIVALS) {
             replies.put(received, created, body.length);
+        } else if (misses.incrementAndGet() % maxMisses == 0) {
+            replies.keys().forEach(replies::remove);
         }
         return created;
     }

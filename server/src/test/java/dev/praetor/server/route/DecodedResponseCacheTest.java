@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 /** A response that keeps arriving is no longer decoded and encoded. */
 class DecodedResponseCacheTest {
 
-    private final DecodedResponseCache replies = new DecodedResponseCache();
+    /** More than the tests of the size limits cause. */
+    private static final int MAX_MISSES = 10_000;
+
+    private final DecodedResponseCache replies = new DecodedResponseCache(MAX_MISSES);
 
     private static byte[] body(String service, long index) {
         QueryMeta meta = new QueryMeta(index, Duration.ZERO, true, "", false, 0, false);
@@ -81,6 +84,16 @@ class DecodedResponseCacheTest {
             readUntilStored("web", 2 + number);
         }
         assertThat(read("web", 1)).isNotSameAs(first);
+    }
+
+    @Test
+    void dropsResponsesThatNoLongerArrive() {
+        RpcResponse<IndexedServices> outdated = readUntilStored("web", 1);
+        for (int number = 0; number < MAX_MISSES; number++) {
+            read("web", 2 + number);
+        }
+
+        assertThat(read("web", 1)).isNotSameAs(outdated);
     }
 
     @Test
