@@ -128,6 +128,9 @@ final class RollingUpgradeTest {
 
         // The first use of a feature rules out a downgrade, so it comes last.
         step("upgrading all servers again");
+        // The state is largest now. A follower never catches up if installing a snapshot takes longer than the
+        // interval.
+        flags.add("-hcl=raft_snapshot_interval = \"5s\"");
         flags.add("-hcl=agentless { agent_api = true }");
         for (Server server : servers) {
             restart(server, current);
