@@ -270,7 +270,8 @@
     <!-- The version that this release of Spring Boot uses. -->
     <spring.version>7.1.0</spring.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
-    <rocksdb.version>8.8.1</rocksdb.version>
+    <!-- Later versions would rule out a downgrade. See docs/internals/decisions.md. -->
+    <rocksdb.version>9.0.1</rocksdb.version>
     <!-- This jar has the libraries for x86-64 and arm64. The profiles macos and windows select others. -->
     <rocksdb.classifier>linux64</rocksdb.classifier>
     <errorprone.version>2.50.0</errorprone.version>
