@@ -52,6 +52,16 @@ final class SignalsTest {
         }
     }
 
+    @Test
+    void ctrlCStopsADevAgent() throws IOException, InterruptedException {
+        try (TestAgent agent = TestAgent.start(underNohup(), directory, List.of("-dev"))) {
+            signal(agent, "INT");
+
+            assertThat(agent.awaitExit()).isEqualTo(1);
+            assertThat(agent.log()).contains("agent: Caught: signal=interrupt");
+        }
+    }
+
     /**
      * Signals repeatedly, because each signal prints only completed ten-second intervals and the first intervals may
      * lack the metric.

@@ -216,6 +216,15 @@ class HistoryMethodsTest {
     }
 
     @Test
+    void recordsWhoChangedAServiceOrAConfigEntry() {
+        asRoot(CatalogMethods.REGISTER, "'Node': 'n1', 'Address': '10.0.0.1', 'Service': {'Service': 'web'}");
+        asRoot(ConfigMethods.APPLY, "'Entry': {'Kind': 'service-defaults', 'Name': 'web', 'Protocol': 'http'}");
+
+        assertThat(records("service").getFirst().author().description()).isEqualTo("Initial Management Token");
+        assertThat(records("config").getFirst().author().description()).isEqualTo("Initial Management Token");
+    }
+
+    @Test
     void aClockJumpDeletesNoTokenAndMisdatesNoLaterWrite() {
         asRoot(AclMethods.TOKEN_SET, "'Create': true, 'ACLToken': {'ExpirationTTL': 120000000000}");
         cluster.clock.stepWall(Duration.ofDays(8));
