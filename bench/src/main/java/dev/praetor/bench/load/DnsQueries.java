@@ -33,8 +33,9 @@ public final class DnsQueries {
 
     /** Sends a query from a new socket, as a stub resolver does, and fails unless the response has answer records. */
     public static void resolve(InetSocketAddress server, byte[] query, Duration timeout) throws IOException {
-        if (!hasAnswers(exchange(server, query, timeout))) {
-            throw new IOException("the DNS response has no answer records");
+        ByteBuffer response = exchange(server, query, timeout);
+        if (!hasAnswers(response)) {
+            throw new IOException("no answer records, with DNS response code " + (response.get(3) & 0xF));
         }
     }
 
