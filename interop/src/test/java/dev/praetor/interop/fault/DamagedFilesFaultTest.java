@@ -12,6 +12,7 @@ import dev.praetor.interop.fault.cluster.HttpConnection;
 import dev.praetor.interop.fault.cluster.Layout;
 import dev.praetor.interop.fault.cluster.ServerProcess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,8 +146,9 @@ final class DamagedFilesFaultTest {
         byte[] intact = Files.readAllBytes(file);
         damage.fault().inject(file, earlier.getOrDefault(victim.name() + damage.kind(), new byte[0]), random);
 
+        boolean manual = MANUAL_REPAIR.contains(damage.kind()) || hasWrongLastSeenTime(damage, file);
         victim.start();
-        if (MANUAL_REPAIR.contains(damage.kind())) {
+        if (manual) {
             repairByHand(victim, file, intact);
         }
         write(victim, 1);
@@ -173,6 +175,12 @@ final class DamagedFilesFaultTest {
         cluster.requireEqualReplicas(cluster.servers());
     }
 
+    /** A changed digit can make the server look like an old copy, which must not rejoin. */
+    private static boolean hasWrongLastSeenTime(Case damage, Path file) throws IOException {
+        return damage.fault() == FileFault.FLIP
+                && Files.readString(file, StandardCharsets.ISO_8859_1).matches("\\{\"last_seen_unix\":[\\d ]+}");
+    }
+
     /** Kills a server that has the case's role and file. An earlier case may have removed that file. */
     private ServerProcess crash(Case damage, SplittableRandom random) throws IOException {
         for (int attempt = 0; attempt <= cluster.servers().size(); attempt++) {
@@ -192,7 +200,7 @@ final class DamagedFilesFaultTest {
         throw new AssertionError("no server has " + damage.kind());
     }
 
-    /** A well-formed but wrong ID or key cannot be detected, so the server may also run with it for a while. */
+    /** A well-formed but wrong ID, key or time cannot be detected, so the server may run with it for a while. */
     private void repairByHand(ServerProcess victim, Path file, byte[] intact) throws IOException {
         try (HttpConnection connection = cluster.connect(victim)) {
             await().ignoreExceptions()
