@@ -10,6 +10,7 @@ import java.util.Map;
 public final class GoExec {
 
     private static final int KILLED_BY_SIGNAL = 128;
+    private static final int HIGHEST_SIGNAL = 64;
 
     private GoExec() {}
 
@@ -44,6 +45,11 @@ public final class GoExec {
             case 15 -> "signal: terminated";
             default -> "exit status " + status;
         };
+    }
+
+    /** Whether an exit value of {@code Process} means that a signal killed the process, or a shell's last command. */
+    public static boolean isSignal(int status) {
+        return status > KILLED_BY_SIGNAL && status <= KILLED_BY_SIGNAL + HIGHEST_SIGNAL;
     }
 
     /** Returns the command that runs a script with {@code $SHELL}, or else {@code /bin/sh}; on Windows, {@code cmd}. */

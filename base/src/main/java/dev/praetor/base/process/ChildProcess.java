@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +29,15 @@ public final class ChildProcess implements AutoCloseable {
     private static final Backoff POLL = new Backoff(Duration.ofMillis(1), Duration.ofMillis(50));
 
     private final Process process;
-    private final boolean grouped;
+
+    /** Identifies the {@link ProcessFamily} of a program that has no process group of its own. */
+    private final @Nullable String marker;
+
     private final List<Transfer> transfers;
 
-    private ChildProcess(Process process, boolean grouped, List<Transfer> transfers) {
+    private ChildProcess(Process process, @Nullable String marker, List<Transfer> transfers) {
         this.process = process;
-        this.grouped = grouped;
+        this.marker = marker;
         this.transfers = transfers;
     }
 
@@ -62,19 +66,23 @@ public final class ChildProcess implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(commandLine);
         builder.environment().putAll(environment);
         Launcher.requireExecutable(command.getFirst(), builder.environment());
-        boolean grouped = commandLine.size() > command.size();
+        String marker = null;
+        if (commandLine.size() == command.size()) {
+            marker = UUID.randomUUID().toString();
+            builder.environment().put(ProcessFamily.MARKER, marker);
+        }
         try {
             return switch (streams) {
-                case ProcessStreams.Inherited inherited -> start(builder, grouped, inherited);
-                case ProcessStreams.Piped piped when withNativePipes -> start(builder, grouped, piped);
-                case ProcessStreams.Piped piped -> startWithStreams(builder, grouped, piped);
+                case ProcessStreams.Inherited inherited -> start(builder, marker, inherited);
+                case ProcessStreams.Piped piped when withNativePipes -> start(builder, marker, piped);
+                case ProcessStreams.Piped piped -> startWithStreams(builder, marker, piped);
             };
         } catch (IOException cause) {
             throw new IOException(GoExec.startFailure(command.getFirst()), cause);
         }
     }
 
-    private static ChildProcess start(ProcessBuilder builder, boolean grouped, ProcessStreams.Inherited streams)
+    private static ChildProcess start(ProcessBuilder builder, @Nullable String marker, ProcessStreams.Inherited streams)
             throws IOException {
         builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
         if (streams.inheritInput()) {
@@ -82,11 +90,11 @@ public final class ChildProcess implements AutoCloseable {
         }
         Process process = builder.start();
         feed(process, streams.input());
-        return new ChildProcess(process, grouped, List.of());
+        return new ChildProcess(process, marker, List.of());
     }
 
-    private static ChildProcess startWithStreams(ProcessBuilder builder, boolean grouped, ProcessStreams.Piped streams)
-            throws IOException {
+    private static ChildProcess startWithStreams(
+            ProcessBuilder builder, @Nullable String marker, ProcessStreams.Piped streams) throws IOException {
         Process process = builder.redirectErrorStream(streams.isMerged()).start();
         feed(process, streams.input());
         List<Transfer> transfers = new ArrayList<>();
@@ -94,7 +102,7 @@ public final class ChildProcess implements AutoCloseable {
         if (!streams.isMerged()) {
             transfers.add(new Transfer.Output(new StreamPipe(process, process.getErrorStream()), streams.errors()));
         }
-        return new ChildProcess(process, grouped, transfers);
+        return new ChildProcess(process, marker, transfers);
     }
 
     /** Writes the input on its own thread, because a program may print before it reads, or never read. */
@@ -108,7 +116,7 @@ public final class ChildProcess implements AutoCloseable {
         });
     }
 
-    private static ChildProcess start(ProcessBuilder builder, boolean grouped, ProcessStreams.Piped streams)
+    private static ChildProcess start(ProcessBuilder builder, @Nullable String marker, ProcessStreams.Piped streams)
             throws IOException {
         List<NativePipe> pipes = new ArrayList<>();
         boolean started = false;
@@ -126,7 +134,7 @@ public final class ChildProcess implements AutoCloseable {
                 transfers.add(new Transfer.Output(errors, streams.errors()));
                 builder.redirectError(errors.childEnd());
             }
-            ChildProcess child = new ChildProcess(builder.start(), grouped, transfers);
+            ChildProcess child = new ChildProcess(builder.start(), marker, transfers);
             started = true;
             return child;
         } finally {
@@ -190,6 +198,10 @@ public final class ChildProcess implements AutoCloseable {
         return moved;
     }
 
+    private boolean isGrouped() {
+        return marker == null;
+    }
+
     private boolean isDrained() {
         return transfers.stream().allMatch(Transfer::isDone);
     }
@@ -202,8 +214,8 @@ public final class ChildProcess implements AutoCloseable {
         while (!isDrained()) {
             boolean moved = pump();
             if (System.nanoTime() >= deadline) {
-                if (grouped) {
-                    SignalSender.killGroup(process.pid());
+                if (isGrouped()) {
+                    SignalSender.toGroup("KILL", process.pid());
                 }
                 transfers.forEach(Transfer::close);
             } else if (!moved && !isDrained()) {
@@ -221,7 +233,7 @@ public final class ChildProcess implements AutoCloseable {
         if (!process.isAlive()) {
             return;
         }
-        if (grouped) {
+        if (isGrouped()) {
             SignalSender.toLeader(name, process.pid());
         } else {
             SignalSender.toTree(name, process.toHandle());
@@ -230,14 +242,15 @@ public final class ChildProcess implements AutoCloseable {
 
     /**
      * Sends signals, waits for the program and its descendants to exit, and kills those that remain after the grace
-     * period. That includes descendants that outlive the program, as the commands of a terminated shell can.
+     * period. That includes descendants that outlive the program, as the commands of a terminated shell can, even
+     * if the program has already exited.
      *
      * @return whether all exited by themselves
      */
     public boolean stop(List<String> signals, Duration grace) {
         long deadline = System.nanoTime() + grace.toNanos();
-        ProcessFamily family = new ProcessFamily(process.toHandle(), grouped);
-        signals.forEach(this::signal);
+        ProcessFamily family = new ProcessFamily(process.toHandle(), marker);
+        signals.forEach(family::signal);
         try {
             for (long polls = 1; System.nanoTime() - deadline < 0; polls++) {
                 if (!family.isRunning()) {
@@ -259,8 +272,8 @@ public final class ChildProcess implements AutoCloseable {
         }
         // Some descendants have their own process groups; `timeout` creates one, for example.
         SignalSender.toTree("KILL", process.toHandle());
-        if (grouped) {
-            SignalSender.killGroup(process.pid());
+        if (isGrouped()) {
+            SignalSender.toGroup("KILL", process.pid());
         }
         process.toHandle().destroyForcibly();
     }

@@ -8,23 +8,40 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A program and its descendants while they are being stopped. A process is no longer a descendant once its parent has
- * exited, so members are remembered. On Linux, earlier orphans are found by their session. Not thread-safe.
+ * exited, so members are remembered. On Linux, earlier orphans are found by their session. A program on a terminal shares
+ * its session with unrelated processes, so its orphans must also have inherited its marker, an environment variable. An
+ * orphan that has created its own session is a daemon, and no member. Not thread-safe.
  */
 final class ProcessFamily {
 
+    static final String MARKER = "PRAETOR_CHILD_ID";
+
     private final long leader;
-    private final boolean grouped;
+    private final @Nullable String marker;
+    private final long session;
     private final Set<ProcessHandle> members = new LinkedHashSet<>();
 
-    /** @param grouped whether the program leads its own session and process group */
-    ProcessFamily(ProcessHandle program, boolean grouped) {
+    /** @param marker the value of {@link #MARKER}, or null if the program leads its own session and process group */
+    ProcessFamily(ProcessHandle program, @Nullable String marker) {
         this.leader = program.pid();
-        this.grouped = grouped;
+        this.marker = marker;
+        session = marker == null ? leader : Status.of(ProcessHandle.current()).session();
         members.add(program);
         program.descendants().forEach(members::add);
+    }
+
+    /** Signals each member once. Some have their own process groups; {@code timeout} creates one, for example. */
+    void signal(String name) {
+        refresh();
+        List<ProcessHandle> outsideGroup = members.stream()
+                .filter(member -> marker != null || Status.of(member).group() != leader)
+                .toList();
+        signalGroup(name);
+        SignalSender.toEach(name, outsideGroup);
     }
 
     boolean isRunning() {
@@ -35,9 +52,13 @@ final class ProcessFamily {
     void kill() {
         refresh();
         members.forEach(ProcessHandle::destroyForcibly);
-        if (grouped) {
-            // This also reaches a process that was forked just now.
-            SignalSender.killGroup(leader);
+        signalGroup("KILL");
+    }
+
+    /** Also reaches a process that was forked just now. */
+    private void signalGroup(String name) {
+        if (marker == null) {
+            SignalSender.toGroup(name, leader);
         }
     }
 
@@ -50,27 +71,36 @@ final class ProcessFamily {
     private boolean belongs(ProcessHandle process) {
         Status status = Status.of(process);
         return !status.zombie()
-                && ((grouped && status.session() == leader)
+                && ((status.session() == session && (marker == null || hasMarker(process)))
                         || process.parent().filter(members::contains).isPresent());
     }
 
-    /** The JDK counts a zombie as alive, and in a container without an init process, an orphan stays one forever. */
-    private record Status(boolean zombie, long session) {
+    private boolean hasMarker(ProcessHandle process) {
+        return read(process, "environ").contains(MARKER + "=" + marker);
+    }
 
-        private static final Status UNKNOWN = new Status(false, -1);
+    private static String read(ProcessHandle process, String file) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid(), file), ISO_8859_1);
+        } catch (IOException goneOrNotLinux) {
+            return "";
+        }
+    }
+
+    /** The JDK counts a zombie as alive, and in a container without an init process, an orphan stays one forever. */
+    private record Status(boolean zombie, long group, long session) {
+
+        private static final Status UNKNOWN = new Status(false, -1, -1);
 
         static Status of(ProcessHandle process) {
-            try {
-                String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), ISO_8859_1);
-                // The name in parentheses is followed by the state, parent, group and session.
-                List<String> fields = List.of(
-                        stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 5));
-                return fields.size() < 5
-                        ? UNKNOWN
-                        : new Status(fields.get(0).equals("Z"), Long.parseLong(fields.get(3)));
-            } catch (IOException goneOrNotLinux) {
-                return UNKNOWN;
-            }
+            String stat = read(process, "stat");
+            // The name in parentheses is followed by the state, parent, group and session.
+            List<String> fields =
+                    List.of(stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 5));
+            return fields.size() < 5
+                    ? UNKNOWN
+                    : new Status(
+                            fields.get(0).equals("Z"), Long.parseLong(fields.get(2)), Long.parseLong(fields.get(3)));
         }
     }
 }

@@ -24,26 +24,27 @@ final class SignalSender {
         send("kill -s \"$0\" -- \"-$1\" || kill -s \"$0\" -- \"$1\"", signal, List.of(Long.toString(leader)));
     }
 
-    /** Kills the remaining processes of a group, if any. */
-    static void killGroup(long group) {
-        send(KILL_EACH, "KILL", List.of("-" + group));
+    /** Signals the remaining processes of a group, if any. */
+    static void toGroup(String signal, long group) {
+        send(KILL_EACH, signal, List.of("-" + group));
     }
 
     /** Signals a process and all descendants that are not orphaned. */
     static void toTree(String signal, ProcessHandle root) {
-        List<ProcessHandle> tree =
-                Stream.concat(Stream.of(root), root.descendants()).toList();
-        if (send(
-                KILL_EACH,
-                signal,
-                tree.stream().map(each -> Long.toString(each.pid())).toList())) {
+        toEach(signal, Stream.concat(Stream.of(root), root.descendants()).toList());
+    }
+
+    static void toEach(String signal, List<ProcessHandle> processes) {
+        List<String> ids =
+                processes.stream().map(each -> Long.toString(each.pid())).toList();
+        if (ids.isEmpty() || send(KILL_EACH, signal, ids)) {
             return;
         }
         // Without a shell, as on Windows, processes can only be stopped.
         if (signal.equals("KILL")) {
-            tree.forEach(ProcessHandle::destroyForcibly);
+            processes.forEach(ProcessHandle::destroyForcibly);
         } else if (signal.equals("TERM") || signal.equals("INT")) {
-            tree.forEach(ProcessHandle::destroy);
+            processes.forEach(ProcessHandle::destroy);
         }
     }
 

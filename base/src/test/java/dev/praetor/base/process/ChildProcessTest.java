@@ -67,11 +67,14 @@ class ChildProcessTest {
         }
     }
 
-    @Test
-    void stopLetsDescendantsFinishWithinTheGracePeriod(@TempDir Path directory) throws Exception {
+    /** The worker is in the program's group, in another group, or in another session. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "timeout 120 ", "setsid "})
+    @EnabledOnOs(OS.LINUX)
+    void stopLetsDescendantsFinishWithinTheGracePeriod(String wrapper, @TempDir Path directory) throws Exception {
         Path file = directory.resolve("state");
         String worker = "trap 'sleep 0.2; echo done > $0; exit' TERM; : > $0; while :; do sleep 0.05; done";
-        try (ChildProcess process = shell("sh -c \"$1\" \"$2\" & wait", "", worker, file.toString())) {
+        try (ChildProcess process = shell(wrapper + "sh -c \"$1\" \"$2\" & wait", "", worker, file.toString())) {
             await().until(() -> Files.exists(file));
             assertThat(process.stop(List.of("TERM"), Duration.ofSeconds(60))).isTrue();
             assertThat(file).hasContent("done");

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the agent and CLI commands survive whatever their child processes do with signals and terminals. */
 @Tag("slow")
@@ -43,6 +45,10 @@ final class ChildProcessSignalsTest {
     private static Process start(Path output, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("setsid", Executable.path()));
         command.addAll(List.of(arguments));
+        return start(output, command);
+    }
+
+    private static Process start(Path output, List<String> command) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().putAll(agent.environment());
@@ -91,6 +97,35 @@ final class ChildProcessSignalsTest {
         Process lock = start(output, "lock", "-verbose", "zero", "kill 0; sleep 60");
         assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(Files.readString(output)).contains("signal: terminated", "Cleanup succeeded\n");
+    }
+
+    /** On a terminal, the job shares its process group with the rest of the pipeline, which must survive. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lockStopsTheCommandsOfAKilledShellBeforeItReleases(boolean terminal, @TempDir Path work) throws Exception {
+        Path job = Files.writeString(work.resolve("job"), """
+            trap 'curl -s "$CONSUL_HTTP_ADDR/v1/kv/orphan/.lock"; exit' TERM
+            sleep 30 &
+            kill -HUP $PPID
+            wait
+            """);
+        String pipeline = Executable.path() + " lock -verbose orphan 'sh " + job + "; true' | cat";
+        Path output = work.resolve("output");
+        Process lock = start(
+                output,
+                terminal ? List.of("script", "-qec", pipeline, "/dev/null") : List.of("setsid", "sh", "-c", pipeline));
+        assertThat(lock.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(Files.readString(output)).containsSubsequence("\"Session\"", "releasing lock", "Cleanup succeeded");
+    }
+
+    @Test
+    void lockKeepsADaemonAfterANormalExit(@TempDir Path work) throws Exception {
+        Path output = work.resolve("output");
+        String daemon = "(until [ -e %1$s/go ] || [ ! -e %1$s ]; do sleep 0.1; done; echo survived) &".formatted(work);
+        assertThat(start(output, "lock", "daemon", daemon).waitFor(60, TimeUnit.SECONDS))
+                .isTrue();
+        Files.createFile(work.resolve("go"));
+        await().atMost(TIMEOUT).until(() -> Files.readString(output).contains("survived"));
     }
 
     @Test

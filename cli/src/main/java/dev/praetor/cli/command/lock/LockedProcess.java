@@ -57,6 +57,10 @@ final class LockedProcess {
         CompletableFuture<Integer> exit = awaitExit(child);
         CompletableFuture.anyOf(exit, interruption, loss).join();
         if (exit.isDone()) {
+            if (GoExec.isSignal(exit.join()) || interruption.isDone() || loss.isDone()) {
+                // A shell that was cut short leaves its commands running, and no lock delay follows a release.
+                child.stop(List.of("TERM"), lock.grace());
+            }
             report(exit.join());
             progress.print("Child terminated, releasing lock");
             return exit.join() == 0 ? 0 : FAILED;
