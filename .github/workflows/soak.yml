@@ -49,3 +49,12 @@ jobs:
         env:
           STAGE: ${{ matrix.stage }}
         run: .ci/soak "$STAGE"
+      - name: Keep the logs and screenshots of a failure
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: ${{ matrix.stage }}
+          include-hidden-files: true
+          path: |
+            .ci/logs
+            interop/target/browser/failed

@@ -56,7 +56,8 @@ final class SoakScriptTest {
     void resultsSurviveOnlyChangesToTheManual() throws IOException {
         createRepository();
         soak("", 0);
-        shell("touch README.md docs/start/install.md && commit").assertSuccess();
+        shell("mkdir -p bench && touch README.md bench/README.md docs/start/install.md && commit")
+                .assertSuccess();
         soak("--status", 0);
 
         shell("touch docs/monitoring/alerts.yml").assertSuccess();
