@@ -41,7 +41,7 @@ build() {
         if [ -f "$home/built" ]; then
             say 'sources have changed; rebuilding ...'
         else
-            say 'building for the first time; this takes about a minute, plus library downloads ...'
+            say 'building for the first time; this takes a few minutes, including library downloads ...'
         fi
         begun=$output/build-begun
         log=$output/build.log
