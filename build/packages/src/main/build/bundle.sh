@@ -42,7 +42,9 @@ done | sed 's/:$//' >"$folder/lib/classpath"
 case $(uname -m):$platform in
     x86_64:x64 | aarch64:arm64)
         touch -d 2026-01-01T00:00:00Z "$folder/runtime/release" "$folder/runtime/lib/modules" "$folder"/lib/*.jar
-        sh "${0%/*}/../../../../distribution/src/main/build/archive-cache.sh" "$folder" ||
+        if ! sh "${0%/*}/../../../../distribution/src/main/build/archive-cache.sh" "$folder"; then
             echo "packages: the $platform archive will have no startup cache"
+            [ -z "${PRAETOR_RELEASE-}" ] || exit 1
+        fi
         ;;
 esac

@@ -3,7 +3,7 @@
 # WORK/program, as a separate layer in WORK/cache. The JVM accepts a cache only if the jars are at the same paths, so
 # training runs inside the image's file system, in unprivileged namespaces. If those are unavailable or the architecture
 # differs, the image has no cache. The Debian package has the same paths but its own RUNTIME, so its caches are created
-# here too, and left beside WORK in cache-ARCHITECTURE.
+# here too, and left beside WORK in cache-ARCHITECTURE. Failed training is an error if PRAETOR_RELEASE is set.
 work=$1 architecture=$2 runtime=$3
 case $(uname -m):$architecture in
     x86_64:amd64 | aarch64:arm64) ;;
@@ -24,6 +24,7 @@ train() {
     else
         echo "packages: could not create the startup cache, so the $architecture $1 will start more slowly:"
         cat "$work/cache.log"
+        [ -z "${PRAETOR_RELEASE-}" ] || exit 1
     fi
 }
 

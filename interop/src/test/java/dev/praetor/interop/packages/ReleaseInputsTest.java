@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release contains only patched inputs, lists them, and contains nothing of the build machine. */
@@ -39,6 +40,24 @@ final class ReleaseInputsTest {
         }
         checkRuntime(JavaRuntime.MINIMUM.toString()).assertSuccess();
         checkRuntime("25.0.100").assertSuccess();
+    }
+
+    /** Training fails, because the image is empty. */
+    @ParameterizedTest
+    @CsvSource({"'', 0", "1, 1"})
+    void onlyAReleaseRequiresTheStartupCache(String release, int status) throws IOException {
+        for (String part : List.of("image/system", "image/program/usr/lib/praetor", "runtime")) {
+            Files.createDirectories(directory.resolve(part));
+        }
+        Path script = Executable.root().resolve("build/packages/src/main/build/image-cache.sh");
+        String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
+        ExternalProgram.Result result = ExternalProgram.runToExit(
+                Duration.ofMinutes(1),
+                directory,
+                Map.of("PRAETOR_RELEASE", release),
+                List.of(script.toString(), "./image", architecture, "runtime"));
+        assertThat(result.output()).contains("could not create the startup cache");
+        assertThat(result.status()).isEqualTo(status);
     }
 
     @ParameterizedTest
