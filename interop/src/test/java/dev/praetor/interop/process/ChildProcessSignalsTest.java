@@ -106,7 +106,7 @@ final class ChildProcessSignalsTest {
         Path job = Files.writeString(work.resolve("job"), """
             trap 'curl -s "$CONSUL_HTTP_ADDR/v1/kv/orphan/.lock"; exit' TERM
             sleep 30 &
-            kill -HUP $PPID
+            kill -KILL $PPID
             wait
             """);
         String pipeline = Executable.path() + " lock -verbose orphan 'sh " + job + "; true' | cat";
