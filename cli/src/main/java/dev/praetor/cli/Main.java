@@ -40,10 +40,10 @@ public final class Main {
 
     /** Applies the settings of the whole JVM. The JDK reads each only once, so this must come first. */
     public static void configureJdk() {
+        JdkProcesses.configure();
         MessageLocale.configure();
         SecurityProviders.skipUnused();
         JdkNetworking.configure();
-        JdkProcesses.configure();
     }
 
     private static PrintStream stream(FileDescriptor descriptor, int buffer, boolean isTty) {

@@ -28,7 +28,10 @@ public final class JdkProcesses {
 
     private JdkProcesses() {}
 
-    /** Call it before other threads start. The operator's system property takes precedence. */
+    /**
+     * Call it before other threads start, and before the first {@link System#getenv}, which makes the JDK choose. The
+     * operator's system property takes precedence.
+     */
     public static void configure() {
         if (System.getProperty(MECHANISM) != null
                 || !"Linux".equals(System.getProperty("os.name"))
