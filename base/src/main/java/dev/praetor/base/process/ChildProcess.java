@@ -78,7 +78,8 @@ public final class ChildProcess implements AutoCloseable {
                 case ProcessStreams.Piped piped -> startWithStreams(builder, marker, piped);
             };
         } catch (IOException cause) {
-            throw new IOException(GoExec.startFailure(command.getFirst()), cause);
+            // The program exists, so only the cause explains this, for example with a limit on open files.
+            throw new IOException("fork/exec " + command.getFirst() + ": " + cause.getMessage(), cause);
         }
     }
 

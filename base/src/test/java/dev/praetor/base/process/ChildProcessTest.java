@@ -209,6 +209,8 @@ class ChildProcessTest {
                 .hasMessage("fork/exec /no/such: no such file or directory");
         assertThatThrownBy(() -> ChildProcess.start(List.of(text.toString()), Map.of(), none))
                 .hasMessage("fork/exec " + text + ": permission denied");
+        assertThatThrownBy(() -> ChildProcess.start(List.of("echo", "x".repeat(8 << 20)), Map.of(), none))
+                .hasMessageMatching("(?s)fork/exec echo: .*error\\W+7\\b.*");
         assertThatThrownBy(() -> ChildProcess.start(List.of(), Map.of(), none)).hasMessage("exec: no command");
     }
 }
