@@ -276,6 +276,10 @@ final class ServerWatch {
 
     /** Records a candidate's response. It still counts during the pause after its round, since a dial may be slow. */
     void otherResponded(ServerAddress candidate, Condition shown, Round probeRound, long now) {
+        if (shown == Condition.RESPONDS && round.own == Condition.SILENT) {
+            // Even if its own round has ended, the connection is now open, so a delay would save no handshake.
+            round.earliestSearch = 0;
+        }
         if (!probeRound.equals(round) || state == State.TRUSTED || !shown.isBetterThan(round.best)) {
             return;
         }

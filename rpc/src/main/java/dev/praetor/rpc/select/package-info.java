@@ -66,7 +66,7 @@
  *
  * <p>A search that moves nobody still costs handshakes. Among thousands of agents, those would keep the servers slow, and
  * start more searches. So beyond 1,000 agents, a search also waits for up to six seconds more, unless DNS must know whether
- * any server responds.
+ * any server responds, or a slow handshake of the previous search has just completed.
  *
  * <h2>What does not work</h2>
  *
