@@ -1,6 +1,5 @@
 package dev.praetor.base.process;
 
-import dev.praetor.base.go.GoExec;
 import dev.praetor.base.time.Backoff;
 import java.io.IOException;
 import java.io.OutputStream;
