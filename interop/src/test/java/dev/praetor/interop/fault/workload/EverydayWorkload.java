@@ -82,8 +82,9 @@ public record EverydayWorkload(Senders senders) {
                         () -> http.put("/v1/acl/token", "{\"Policies\": [{\"Name\": \"global-management\"}]}"))
                 .replaceAll("(?s).*\"SecretID\": ?\"([^\"]+)\".*", "$1");
         if (onServer) {
-            // The promise excepts a token that the server has not replicated yet.
-            Senders.retry(() -> http.stream("/v1/acl/token/self?stale", "X-Consul-Token: " + secret + "\r\n", _ -> {}));
+            // The promise excepts a token that the server has not replicated yet. A stale read would not show that it
+            // has, because a restarted server forwards those until it has caught up.
+            Senders.retry(() -> http.stream("/v1/agent/members", "X-Consul-Token: " + secret + "\r\n", _ -> {}));
         }
         assertThat(ok(http.stream("/v1/agent/members", "X-Consul-Token: " + secret + "\r\n", _ -> {})))
                 .contains("\"Name\"");
