@@ -189,7 +189,11 @@ class AgentTest {
             assertThat(send(port, "GET", "/v1/agent/self", ""))
                     .contains("\"NodeID\": \"" + ID + "\"")
                     .contains("\"HTTPPort\": " + port);
-            assertThat(send(port, "GET", "/v1/agent/metrics", "")).contains(".kvs.apply\"");
+            // The response covers one interval of the system clock, so every interval needs a write.
+            await().untilAsserted(() -> {
+                send(port, "PUT", "/v1/kv/a", "hi");
+                assertThat(send(port, "GET", "/v1/agent/metrics", "")).contains(".kvs.apply\"");
+            });
         }
     }
 

@@ -54,13 +54,8 @@ public final class Metrics implements AutoCloseable {
     private volatile boolean requested;
     private volatile Timers.@Nullable Timeout next;
 
-    /** Creates a registry without Prometheus output or sinks. */
-    public Metrics(MetricNames names, Clock clock, Timers timers) {
-        this(names, Duration.ZERO, List.of(), clock, timers);
-    }
-
     /**
-     * Creates a registry and starts the first interval.
+     * Creates a registry and starts the first interval. Tests use {@code ManualMetrics}, or pass manual timers.
      *
      * @param prometheusRetention how long Prometheus output keeps an idle metric; zero disables Prometheus output
      * @param sinks closed with this registry

@@ -17,7 +17,7 @@ class MetricsTest {
     private final ManualTimers timers = new ManualTimers(clock);
     private final MetricNames names = new MetricNames(
             "consul", "myhost", List.of("-consul.rpc.server.call", "+consul.rpc.server.call.kept"), true);
-    private final Metrics metrics = new Metrics(names, clock, timers);
+    private final Metrics metrics = new Metrics(names, Duration.ZERO, List.of(), clock, timers);
 
     private String json() {
         return new String(metrics.json(), StandardCharsets.UTF_8);

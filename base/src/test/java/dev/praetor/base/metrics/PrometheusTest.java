@@ -35,7 +35,7 @@ final class PrometheusTest {
 
     @Test
     void isOffWithoutARetentionTime() {
-        Metrics off = new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers);
+        Metrics off = ManualMetrics.create(clock, timers);
         assertThat(off.prometheus()).isNull();
     }
 

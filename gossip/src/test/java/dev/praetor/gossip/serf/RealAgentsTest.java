@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.base.time.Clock;
-import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.gossip.KeyringResult;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
@@ -65,16 +63,13 @@ final class RealAgentsTest {
     private final GoBinaries binaries = new GoBinaries();
     private final List<Pool> pools = new ArrayList<>();
     private final BlockingQueue<UserEvent> events = new LinkedBlockingQueue<>();
-    private final SleepingTimers timers = new SleepingTimers("test-timers");
-    private final Metrics metrics =
-            new Metrics(new MetricNames("consul", "host", List.of(), true), Clock.SYSTEM, timers);
+    private final Metrics metrics = ManualMetrics.create();
 
     @AfterEach
     void stop() {
         pools.forEach(Pool::close);
         binaries.close();
         metrics.close();
-        timers.close();
     }
 
     /** A Consul agent on its own address. */

@@ -2,10 +2,8 @@ package dev.praetor.gossip.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
-import dev.praetor.base.time.ManualClock;
-import dev.praetor.base.time.ManualTimers;
 import dev.praetor.gossip.swim.MemberlistObserver.Counter;
 import dev.praetor.gossip.swim.MemberlistObserver.Distribution;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +16,7 @@ final class MemberlistMetricsTest {
 
     @Test
     void metricNamesMatchConsul() {
-        ManualClock clock = new ManualClock();
-        Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, new ManualTimers(clock));
+        Metrics metrics = ManualMetrics.create();
         MemberlistMetrics observer = new MemberlistMetrics(metrics, "lan");
         for (Counter counter : Counter.values()) {
             observer.count(counter, 2);

@@ -31,6 +31,7 @@ final class Replay {
     }
 
     private static final int MAX_EXCERPT_LENGTH = 600;
+    private static final int METRIC_ATTEMPTS = 60;
 
     private final Agents agents;
     private final ListedSteps listed;
@@ -97,6 +98,9 @@ final class Replay {
                 agents.stop(name);
                 return null;
             }
+            if ("GET /v1/agent/metrics".equals(filled.get("until"))) {
+                return awaitMetric(filled);
+            }
             if (filled.containsKey("until")) {
                 return awaitResponse(filled);
             }
@@ -155,6 +159,24 @@ final class Replay {
             Thread.sleep(50);
         }
         return null;
+    }
+
+    /**
+     * Waits for a metric of writes. The response covers one ten-second interval of the system clock. In the recording,
+     * that interval happened to include the agent's startup; here, every interval gets a write.
+     */
+    private @Nullable Map<String, @Nullable Object> awaitMetric(Map<String, @Nullable Object> step)
+            throws IOException, InterruptedException {
+        Agent agent = agents.of(step);
+        Map<String, @Nullable Object> brief = new LinkedHashMap<>(step);
+        brief.put("seconds", BigDecimal.ONE);
+        for (int attempt = 1; ; attempt++) {
+            agent.send("DELETE", "/v1/kv/no-such-key", agent.authHeaders(), null);
+            Map<String, @Nullable Object> timeout = awaitResponse(brief);
+            if (timeout == null || attempt == METRIC_ATTEMPTS) {
+                return timeout;
+            }
+        }
     }
 
     /**

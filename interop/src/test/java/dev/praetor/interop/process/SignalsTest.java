@@ -63,14 +63,15 @@ final class SignalsTest {
     }
 
     /**
-     * Signals repeatedly, because each signal prints only completed ten-second intervals and the first intervals may
-     * lack the metric.
+     * Repeats a request and the signal, because a signal prints only one ten-second interval, which may be earlier or
+     * later than any single request.
      */
     private static void awaitMetric(TestAgent agent, String pattern) {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> {
+                    agent.get("/v1/status/leader");
                     signal(agent, "USR1");
                     assertThat(agent.log()).containsPattern(pattern);
                 });

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.agent.config.RequestLimits;
 import dev.praetor.agent.config.RequestLimits.Mode;
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
-import dev.praetor.base.time.ManualTimers;
 import dev.praetor.grpc.Request;
 import dev.praetor.grpc.Responder;
 import dev.praetor.grpc.Status;
@@ -35,8 +34,7 @@ class RpcRateLimiterTest {
     private static final String WRITE = "KVS.Apply";
 
     private final ManualClock clock = new ManualClock();
-    private final Metrics metrics =
-            new Metrics(new MetricNames("consul", "", List.of(), true), clock, new ManualTimers(clock));
+    private final Metrics metrics = ManualMetrics.create();
     private RequestLimits limits = new RequestLimits(Mode.ENFORCING, 2, 1);
     private boolean leading = true;
     private final RpcRateLimiter limiter = new RpcRateLimiter(() -> limits, () -> leading, metrics, clock);

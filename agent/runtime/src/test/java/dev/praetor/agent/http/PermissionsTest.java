@@ -24,7 +24,7 @@ import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.base.log.LogSystem;
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -84,7 +84,7 @@ class PermissionsTest {
 
     private final SleepingTimers timers = new SleepingTimers("test-timers");
     private final ExecutorService blocking = Executors.newVirtualThreadPerTaskExecutor();
-    private final Metrics metrics = new Metrics(new MetricNames("", "", List.of(), true), Clock.SYSTEM, timers);
+    private final Metrics metrics = ManualMetrics.create();
     private final HttpClient client = HttpClient.newHttpClient();
     private final LocalState state = new LocalState();
     private final UserEvents events = new UserEvents("n", state, timers, Runnable::run);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.agent.acl.LocalPermissions;
 import dev.praetor.agent.config.ConfigException;
 import dev.praetor.agent.config.ConfigFixture;
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -59,7 +59,7 @@ final class ClientReadsTest {
     void settingsSelectTheSteps(String setting, boolean opensViews, boolean survivesOutage) throws ConfigException {
         ManualClock clock = new ManualClock();
         ManualTimers timers = new ManualTimers(clock);
-        Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers);
+        Metrics metrics = ManualMetrics.create(clock, timers);
         try (Loops loops = Loops.create(1)) {
             Dialer dialer = new Dialer(loops, TransportSecurity.PLAIN);
             try (ConnectionPool pool = new ConnectionPool(dialer, PoolSettings.CLIENT);

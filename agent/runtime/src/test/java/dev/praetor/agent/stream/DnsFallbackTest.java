@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Bytes;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
-import dev.praetor.base.metrics.MetricNames;
-import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
@@ -118,7 +117,7 @@ final class DnsFallbackTest {
         ClientReads.Context agent = new ClientReads.Context(
                 "dc1",
                 _ -> authorizer == null ? Reply.failed(unknownToken()) : Reply.of(new Permissions(authorizer, "id")),
-                new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers),
+                ManualMetrics.create(clock, timers),
                 clock,
                 timers,
                 new Random(1));

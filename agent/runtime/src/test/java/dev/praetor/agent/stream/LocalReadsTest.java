@@ -8,8 +8,7 @@ import dev.praetor.agent.http.JsonLists;
 import dev.praetor.base.Lists;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
-import dev.praetor.base.metrics.MetricNames;
-import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.protobuf.MessageWriter;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -210,7 +209,7 @@ final class LocalReadsTest {
         agent = new ClientReads.Context(
                 "dc1",
                 LocalPermissions.OFF,
-                new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers),
+                ManualMetrics.create(clock, timers),
                 clock,
                 timers,
                 random);

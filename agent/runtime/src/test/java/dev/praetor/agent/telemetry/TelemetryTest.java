@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.Bytes;
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -59,7 +59,7 @@ class TelemetryTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualTimers timers = new ManualTimers(clock);
-    private final Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers);
+    private final Metrics metrics = ManualMetrics.create(clock, timers);
 
     private String json() {
         return new String(metrics.json(), StandardCharsets.UTF_8);

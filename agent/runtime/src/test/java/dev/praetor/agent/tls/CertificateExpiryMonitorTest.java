@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.base.Lists;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogSystem;
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.pki.ExpiryThresholds;
 import dev.praetor.base.time.ManualClock;
@@ -120,7 +120,7 @@ class CertificateExpiryMonitorTest {
         List<CertificateExpiry> files = List.of(
                 new CertificateExpiry("cert_file", "/own.pem", now.plusSeconds(900)),
                 new CertificateExpiry("ca_file", "/ca.pem", now.plusSeconds(500)));
-        try (Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers)) {
+        try (Metrics metrics = ManualMetrics.create(clock, timers)) {
             new CertificateExpiryMonitor(() -> files, ExpiryThresholds.NONE, clock, timers, metrics).begin();
             assertThat(new String(metrics.json(), StandardCharsets.UTF_8)).contains("cert.expiry\",\"Value\":500");
         }
@@ -135,7 +135,7 @@ class CertificateExpiryMonitorTest {
                 new CertificateExpiry("cert_file", "/own.pem", begin.plus(Duration.ofDays(31))),
                 new CertificateExpiry("ca_file", "/ca.pem", begin.plus(Duration.ofDays(900))));
         List<String> lines = new CopyOnWriteArrayList<>();
-        try (Metrics metrics = new Metrics(new MetricNames("consul", "", List.of(), true), clock, timers);
+        try (Metrics metrics = ManualMetrics.create(clock, timers);
                 LogSystem.Attachment _ = LogSystem.current()
                         .attach(
                                 Level.WARN,

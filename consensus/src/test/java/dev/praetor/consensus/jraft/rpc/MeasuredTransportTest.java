@@ -2,9 +2,8 @@ package dev.praetor.consensus.jraft.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
-import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,8 +18,7 @@ class MeasuredTransportTest {
     @Test
     void recordsReplicationByPeerAndRequestsByType() throws InterruptedException {
         try (SleepingTimers timers = new SleepingTimers("timers");
-                Metrics metrics =
-                        new Metrics(new MetricNames("consul", "host", List.of(), true), Clock.SYSTEM, timers)) {
+                Metrics metrics = ManualMetrics.create()) {
             RaftTransport transport = new MeasuredTransport(new InProcessTransport(timers), metrics);
             for (String id : List.of("a", "b")) {
                 transport.serve(

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
-import dev.praetor.base.time.ManualClock;
-import dev.praetor.base.time.ManualTimers;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.timeout.IdleStateEvent;
@@ -138,8 +136,7 @@ final class DnsSocketsTest {
 
     @Test
     void closesAnIdleConnection() {
-        try (Metrics metrics = new Metrics(
-                new MetricNames("consul", "", List.of(), true), Clock.SYSTEM, new ManualTimers(new ManualClock()))) {
+        try (Metrics metrics = ManualMetrics.create()) {
             AtomicInteger closed = new AtomicInteger();
             EmbeddedChannel channel = new EmbeddedChannel();
             Responder responder = new Responder(

@@ -7,7 +7,7 @@ import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.dns.DnsSettings;
-import dev.praetor.base.metrics.MetricNames;
+import dev.praetor.base.metrics.ManualMetrics;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ManualClock;
@@ -36,8 +36,7 @@ final class TestDns implements AutoCloseable {
     private final RawDns client;
 
     private TestDns(String fragment) throws IOException, ConfigException {
-        metrics = new Metrics(
-                new MetricNames("consul", "", List.of(), true), Clock.SYSTEM, new ManualTimers(new ManualClock()));
+        metrics = ManualMetrics.create();
         AgentCache cache = new AgentCache(catalog, Clock.SYSTEM, timers, new Random(1), 10);
         server = new DnsServer(settings(fragment), catalog, () -> "", cache, metrics, "n1", Clock.SYSTEM, timers);
         InetSocketAddress udp = server.bindUdp(new InetSocketAddress("127.0.0.1", 0));
