@@ -61,7 +61,7 @@ final class ClusterModule {
                     .open(
                             agent.config,
                             agent.nodeId,
-                            CredentialFiles.enrollmentId(agent.config),
+                            CredentialFiles.enrollment(agent.config),
                             certified,
                             agent.metrics,
                             agent.timers,

@@ -5,6 +5,7 @@ import dev.praetor.agent.config.ConfigLoader;
 import dev.praetor.agent.config.ConfigSources;
 import dev.praetor.agent.config.HostAddresses;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.join.EnrolledIdentity;
 import dev.praetor.agent.start.HostName;
 import dev.praetor.agent.start.StartException;
 import dev.praetor.agent.start.StartupDryRun;
@@ -67,7 +68,7 @@ public final class ValidateCommand implements Command {
     public static RuntimeConfig load(List<String> paths, String format) throws ConfigException, StartException {
         ConfigSources sources = new ConfigSources(
                 false, Map.of(), Map.of(), paths, format, List.of(), List.of(), HostName.ofThisMachine());
-        RuntimeConfig config = ConfigLoader.load(sources, HostAddresses.ofThisMachine());
+        RuntimeConfig config = ConfigLoader.load(sources, HostAddresses.ofThisMachine(), null, new EnrolledIdentity());
         StartupDryRun.check(config);
         return config;
     }

@@ -54,6 +54,7 @@ public final class PraetorTag {
         visible.remove(MismatchTag.TAG);
         visible.remove(CapacityTag.TAG);
         visible.remove(EnrollmentTag.TAG);
+        visible.remove(EnrollmentTag.RENAMED_TAG);
         visible.remove(EstablishedTag.TAG);
         visible.remove(StoredAgentsTag.TAG);
         visible.remove(RaftClusters.TAG);
@@ -67,6 +68,11 @@ public final class PraetorTag {
             visible.put(BUILD_TAG, member.tag(BUILD_TAG));
         }
         return visible;
+    }
+
+    /** Returns a member's {@code VERSION+COMMIT}, or an empty string if it publishes none. */
+    public static String buildOf(Member member) {
+        return member.tag(BUILD_TAG);
     }
 
     public static boolean isSet(Member member) {

@@ -17,6 +17,7 @@ import dev.praetor.consensus.FatalErrorHandler;
 import dev.praetor.consensus.local.LocalConsensus;
 import dev.praetor.gossip.PoolHub;
 import dev.praetor.gossip.SingleMemberPool;
+import dev.praetor.gossip.cluster.EnrollmentTag;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.rpc.CallFailedException;
@@ -101,7 +102,7 @@ final class EmbeddedServer implements ClusterEnvironment, AutoCloseable {
     public GossipPools open(
             RuntimeConfig config,
             String nodeId,
-            String enrollmentId,
+            EnrollmentTag enrollment,
             boolean tls,
             Metrics metrics,
             Timers timers,

@@ -19,6 +19,7 @@ public final class DepartedServerCheck {
     public static Optional<Observation> of(StateReader state, Collection<Member> members, List<String> raftPeers) {
         List<String> departed = state.table(JoinTables.NODES).rows().prefix(new byte[0]).toList().stream()
                 .filter(EnrolledNode::server)
+                .filter(node -> RenamedMembers.of(node, state, members).isEmpty())
                 .map(EnrolledNode::name)
                 .filter(name -> raftPeers.stream().noneMatch(name::equalsIgnoreCase))
                 .filter(name -> members.stream()

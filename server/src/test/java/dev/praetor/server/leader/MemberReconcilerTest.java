@@ -281,7 +281,7 @@ class MemberReconcilerTest {
         gossip.alive(new dev.praetor.gossip.Member(
                 name,
                 client.address(),
-                EnrollmentTag.addTo(client.tags(), enrollmentId),
+                new EnrollmentTag(enrollmentId, false).addTo(client.tags()),
                 client.status(),
                 client.versions()));
     }

@@ -30,13 +30,15 @@ final class ConfigBuilder {
     private final Settings settings;
     private final ConfigSources sources;
     private final HostAddresses host;
+    private final PreviousIdentity previous;
     private final List<String> warnings;
     private final List<String> collected = new ArrayList<>();
 
-    ConfigBuilder(Settings settings, ConfigSources sources, HostAddresses host, List<String> warnings) {
+    ConfigBuilder(Settings settings, ConfigSources sources, HostAddresses host, PreviousIdentity previous, List<String> warnings) {
         this.settings = settings;
         this.sources = sources;
         this.host = host;
+        this.previous = previous;
         this.warnings = warnings;
     }
 
@@ -46,7 +48,7 @@ final class ConfigBuilder {
         rules.checkServiceTtls();
         DefinitionRules definitions = new DefinitionRules(settings, collected);
         definitions.collect();
-        NetworkConfig network = new NetworkBuilder(settings, host, template, collected, warnings).build();
+        NetworkConfig network = new NetworkBuilder(settings, host, previous, template, collected, warnings).build();
         RemoteAddresses remote = RemoteAddresses.of(settings, template, collected);
         checkRaftMultiplier();
         MeshRules.checkEarly(settings);
@@ -169,7 +171,7 @@ final class ConfigBuilder {
         return new NodeConfig(
                 datacenter,
                 primary.isEmpty() ? datacenter : primary,
-                name,
+                previous.nodeName(name, settings, network, warnings::add),
                 settings.get(NodeKeys.NODE_ID).toLowerCase(Locale.ROOT),
                 settings.get(NodeKeys.NODE_META),
                 network.taggedAddresses(settings.get(NetworkKeys.TAGGED_ADDRESSES)),

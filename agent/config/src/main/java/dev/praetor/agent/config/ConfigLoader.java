@@ -43,10 +43,17 @@ public final class ConfigLoader {
      */
     public static RuntimeConfig load(ConfigSources sources, HostAddresses host, byte @Nullable [] defaults)
             throws ConfigException {
-        return new ConfigLoader(sources, host).run(defaults);
+        return load(sources, host, defaults, PreviousIdentity.NONE);
     }
 
-    private RuntimeConfig run(byte @Nullable [] defaults) throws ConfigException {
+    /** Loads the configuration of an agent that may have run before. */
+    public static RuntimeConfig load(
+            ConfigSources sources, HostAddresses host, byte @Nullable [] defaults, PreviousIdentity previous)
+            throws ConfigException {
+        return new ConfigLoader(sources, host).run(defaults, previous);
+    }
+
+    private RuntimeConfig run(byte @Nullable [] defaults, PreviousIdentity previous) throws ConfigException {
         if (!sources.format().isEmpty()
                 && !sources.format().equals("hcl")
                 && !sources.format().equals("json")) {
@@ -74,7 +81,7 @@ public final class ConfigLoader {
         DeprecatedKeys.warnAboutObsolete(rawSettings, warnings);
         UnimplementedSettings.warnAboutEnterprise(rawSettings, warnings);
         Settings settings = new Settings(DeprecatedKeys.replace(effective, warnings), sources.devMode());
-        RuntimeConfig config = new ConfigBuilder(settings, sources, host, warnings).build();
+        RuntimeConfig config = new ConfigBuilder(settings, sources, host, previous, warnings).build();
         SnapshotAgentConfig.embeddedPlan(settings, Map.of());
         return config;
     }

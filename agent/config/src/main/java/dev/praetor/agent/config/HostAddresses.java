@@ -4,10 +4,12 @@ import dev.praetor.agent.config.template.InterfaceAddress;
 import dev.praetor.agent.config.template.InterfaceFlag;
 import dev.praetor.agent.config.template.IpPrefix;
 import dev.praetor.agent.config.template.LocalHost;
+import dev.praetor.base.socket.Subnet;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Detects the advertise address when none is configured (config.md section 1). Immutable. */
 public record HostAddresses(LocalHost machine) {
@@ -37,6 +39,21 @@ public record HostAddresses(LocalHost machine) {
      */
     String onlyPublicIpv6() throws ConfigException {
         return only(matching(HostAddresses::isPublic6), "public IPv6");
+    }
+
+    /**
+     * Returns a previous address if detection still finds it, or else the only detected address in its subnet. Returns
+     * null if there is neither.
+     */
+    @Nullable
+    String successorOf(InetAddress previous, boolean ipv4) {
+        Predicate<InterfaceAddress> detected = each -> !isLoopback(each) && (ipv4 ? isPrivate4(each) : isPublic6(each));
+        List<String> found = matching(detected.and(each -> each.subnet().inetAddress().equals(previous)));
+        if (found.isEmpty()) {
+            found = matching(detected.and(
+                    each -> new Subnet(each.subnet().inetAddress(), each.subnet().prefix()).contains(previous)));
+        }
+        return found.size() == 1 ? found.getFirst() : null;
     }
 
     private static String only(List<String> found, String kind) throws ConfigException {

@@ -4,6 +4,7 @@ import dev.praetor.agent.config.key.IgnoredKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.agent.config.key.NetworkKeys;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ final class NetworkBuilder {
 
     private final Settings settings;
     private final HostAddresses host;
+    private final PreviousIdentity previous;
     private final AddressTemplate template;
     private final List<String> collected;
     private final List<String> warnings;
@@ -26,11 +28,13 @@ final class NetworkBuilder {
     NetworkBuilder(
             Settings settings,
             HostAddresses host,
+            PreviousIdentity previous,
             AddressTemplate template,
             List<String> collected,
             List<String> warnings) {
         this.settings = settings;
         this.host = host;
+        this.previous = previous;
         this.template = template;
         this.collected = collected;
         this.warnings = warnings;
@@ -161,7 +165,7 @@ final class NetworkBuilder {
     /**
      * Detects the address to advertise for a wildcard bind address. If the host has none or several, falls back to
      * {@code advertise_addr_ipv4} or {@code advertise_addr_ipv6}. Consul fails in that case, but earlier Praetor releases
-     * started with such a configuration.
+     * started with such a configuration. Without those settings, the agent stays on its previous network.
      */
     private String detectAdvertiseAddress(String bind, Map<String, String> byFamily) throws ConfigException {
         if (!Ip.isAny(bind)) {
@@ -172,10 +176,17 @@ final class NetworkBuilder {
             return ipv4 ? host.onlyPrivate() : host.onlyPublicIpv6();
         } catch (ConfigException undetectable) {
             String configured = byFamily.get(ipv4 ? "lan_ipv4" : "lan_ipv6");
-            if (configured == null) {
+            if (configured != null) {
+                return configured;
+            }
+            InetAddress last = previous.address(settings);
+            String successor = last == null ? null : host.successorOf(last, ipv4);
+            if (successor == null) {
                 throw undetectable;
             }
-            return configured;
+            warnings.add("This machine has several addresses. Advertising " + successor
+                    + ", on the network that the agent used before; set bind_addr or advertise_addr to choose one.");
+            return successor;
         }
     }
 

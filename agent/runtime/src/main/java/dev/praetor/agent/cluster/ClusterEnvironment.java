@@ -5,6 +5,7 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Time;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.FatalErrorHandler;
+import dev.praetor.gossip.cluster.EnrollmentTag;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
@@ -21,7 +22,7 @@ public interface ClusterEnvironment {
     /**
      * Opens an agent's gossip pools.
      *
-     * @param enrollmentId the enrollment that its certificate names; empty if it was set up manually
+     * @param enrollment the enrollment that its certificate names
      * @param tls whether its server port supports TLS
      * @param fatal terminates the process if the join fails
      * @throws IOException with Consul's message, if a port cannot be bound or a file is unusable
@@ -29,7 +30,7 @@ public interface ClusterEnvironment {
     GossipPools open(
             RuntimeConfig config,
             String nodeId,
-            String enrollmentId,
+            EnrollmentTag enrollment,
             boolean tls,
             Metrics metrics,
             Timers timers,

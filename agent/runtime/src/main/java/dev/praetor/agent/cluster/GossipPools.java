@@ -84,7 +84,7 @@ public final class GossipPools implements AutoCloseable {
     public static GossipPools open(
             RuntimeConfig config,
             String nodeId,
-            String enrollmentId,
+            EnrollmentTag enrollment,
             boolean tls,
             Metrics metrics,
             Timers timers,
@@ -112,7 +112,7 @@ public final class GossipPools implements AutoCloseable {
                         ? ServerTags.asReadReplica(tags.lan())
                         : tags.lan();
         Map<String, String> allTags =
-                PeerPortTag.addTo(CapacityTag.addTo(EnrollmentTag.addTo(lanTags, enrollmentId)), config);
+                PeerPortTag.addTo(CapacityTag.addTo(enrollment.addTo(lanTags)), config);
         Advertisement advertisement = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
                 ? Advertisement.besideConsul(datacenter, allTags, stage)
                 : new Advertisement(
@@ -229,7 +229,7 @@ public final class GossipPools implements AutoCloseable {
     public static GossipPools openClient(
             RuntimeConfig config,
             String nodeId,
-            String enrollmentId,
+            EnrollmentTag enrollment,
             Metrics metrics,
             Timers timers,
             FatalErrorHandler fatal)
@@ -238,8 +238,8 @@ public final class GossipPools implements AutoCloseable {
         PoolHub events = new PoolHub();
         events.add(new ClientLog());
         Pool lan = config.get(GossipKeys.LAN_ENABLED)
-                ? openClientPool(config, nodeId, enrollmentId, events, metrics, timers)
-                : openHeartbeatPool(config, nodeId, enrollmentId, events, metrics, timers);
+                ? openClientPool(config, nodeId, enrollment, events, metrics, timers)
+                : openHeartbeatPool(config, nodeId, enrollment, events, metrics, timers);
         LanServers servers = new LanServers(datacenter, lan::members);
         events.add(servers);
         servers.refresh();
@@ -257,11 +257,11 @@ public final class GossipPools implements AutoCloseable {
     }
 
     private static Pool openClientPool(
-            RuntimeConfig config, String nodeId, String enrollmentId, PoolHub events, Metrics metrics, Timers timers)
+            RuntimeConfig config, String nodeId, EnrollmentTag enrollment, PoolHub events, Metrics metrics, Timers timers)
             throws IOException {
         String datacenter = config.node().datacenter();
         ClientTags client = new ClientTags(datacenter, nodeId, config.get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT));
-        Map<String, String> tags = PraetorTag.addTo(EnrollmentTag.addTo(client.lan(), enrollmentId));
+        Map<String, String> tags = PraetorTag.addTo(enrollment.addTo(client.lan()));
         Pool lan = PoolOptions.lan(config)
                 .open(tags, new LanRule(datacenter, config.node().name(), nodeId, () -> false), events, metrics);
         events.add(SplitClusterAlarm.of(lan::members, timers, metrics));
@@ -272,12 +272,12 @@ public final class GossipPools implements AutoCloseable {
     }
 
     private static Pool openHeartbeatPool(
-            RuntimeConfig config, String nodeId, String enrollmentId, PoolHub events, Metrics metrics, Timers timers) {
+            RuntimeConfig config, String nodeId, EnrollmentTag enrollment, PoolHub events, Metrics metrics, Timers timers) {
         AgentDetails agent = HeartbeatMembers.describe(
                 config.node().name(),
                 nodeId,
                 GoAddress.of(config.network().advertise()),
-                enrollmentId,
+                enrollment.id(),
                 config.get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT));
         Path directory = config.node().devMode() ? null : config.node().dataDirectory();
         ServerAddresses addresses =

@@ -5,6 +5,7 @@ import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.time.Time;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.FatalErrorHandler;
+import dev.praetor.gossip.cluster.EnrollmentTag;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.server.ServerExtensions;
 import dev.praetor.server.ServerNode;
@@ -23,15 +24,15 @@ public enum Network implements ClusterEnvironment {
     public GossipPools open(
             RuntimeConfig config,
             String nodeId,
-            String enrollmentId,
+            EnrollmentTag enrollment,
             boolean tls,
             Metrics metrics,
             Timers timers,
             FatalErrorHandler fatal)
             throws IOException {
         return config.node().server()
-                ? GossipPools.open(config, nodeId, enrollmentId, tls, metrics, timers, fatal)
-                : GossipPools.openClient(config, nodeId, enrollmentId, metrics, timers, fatal);
+                ? GossipPools.open(config, nodeId, enrollment, tls, metrics, timers, fatal)
+                : GossipPools.openClient(config, nodeId, enrollment, metrics, timers, fatal);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.agent.config.NetworkConfig;
 import dev.praetor.agent.config.RuntimeConfig;
+import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.local.PrivateFiles;
 import dev.praetor.agent.tls.TrustFile;
@@ -17,6 +18,7 @@ import dev.praetor.base.pki.SigningRequest;
 import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.base.pki.Validity;
 import dev.praetor.base.text.TextDecoder;
+import dev.praetor.gossip.cluster.EnrollmentTag;
 import dev.praetor.model.join.ClusterSeed;
 import dev.praetor.model.join.ClusterSeedCodec;
 import dev.praetor.model.wire.JsonMode;
@@ -61,25 +63,38 @@ public record CredentialFiles(Path directory) {
 
     /** Returns the configured files, or null if the agent was set up manually. */
     public static @Nullable CredentialFiles of(RuntimeConfig config) {
-        String directory = config.settings().get(EnrollmentKeys.DIRECTORY);
+        return of(config.settings());
+    }
+
+    static @Nullable CredentialFiles of(Settings settings) {
+        String directory = settings.get(EnrollmentKeys.DIRECTORY);
         return directory.isEmpty() ? null : new CredentialFiles(Path.of(directory));
     }
 
-    /** Returns the ID of the enrollment that an agent's certificate names for its node name, or an empty string. */
-    public static String enrollmentId(RuntimeConfig config) {
+    /** Returns the enrollment that an agent's certificate names. */
+    public static EnrollmentTag enrollment(RuntimeConfig config) {
         CredentialFiles files = of(config);
+        NodeClaim claim = files == null ? null : files.claim();
+        return claim == null
+                ? EnrollmentTag.NONE
+                : new EnrollmentTag(claim.id(), !Names.same(claim.name(), config.node().name()));
+    }
+
+    @Nullable
+    NodeClaim claim() {
+        return NodeClaim.of(certifiedNames().uris());
+    }
+
+    /** Returns no names if the certificate is unreadable, which loading or renewing it reports. */
+    SubjectNames certifiedNames() {
         try {
-            NodeClaim claim = files == null
-                    ? null
-                    : NodeClaim.of(files.readCredentials().certificate().names().uris());
-            return claim != null && Names.same(claim.name(), config.node().name()) ? claim.id() : "";
-        } catch (IOException unreadable) {
-            // Certificate renewal reports this.
-            return "";
+            return Certificate.parse(read(certificateFile())).names();
+        } catch (IOException | PkiException unreadable) {
+            return new SubjectNames(List.of(), List.of(), List.of());
         }
     }
 
-    /** Returns the addresses that an agent's certificate should name. */
+    /** Returns the addresses that an agent's certificate should name, starting with its advertise address. */
     public static List<InetAddress> addresses(RuntimeConfig config) {
         NetworkConfig network = config.network();
         return Stream.concat(
@@ -166,6 +181,19 @@ public record CredentialFiles(Path directory) {
 
     public void writeToken(String secret) throws IOException {
         PrivateFiles.write(tokenFile(), (secret + "\n").getBytes(UTF_8));
+    }
+
+    /** Returns the name that the agent last ran under, or an empty string if it is unknown. */
+    String readNodeName() {
+        try {
+            return read(directory.resolve("node-name")).strip();
+        } catch (IOException unknown) {
+            return "";
+        }
+    }
+
+    void writeNodeName(String name) throws IOException {
+        DurableFile.replace(directory.resolve("node-name"), name + "\n");
     }
 
     boolean hasSeed() {

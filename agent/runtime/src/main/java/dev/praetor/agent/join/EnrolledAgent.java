@@ -43,6 +43,7 @@ public record EnrolledAgent(
         if (files == null) {
             return () -> {};
         }
+        EnrolledIdentity.store(files, config.get().node().name());
         TokenReplacement token = TokenReplacement.load(this, files);
         CertificateRenewal certificate = new CertificateRenewal(this, files);
         List<Future<?>> jobs = new ArrayList<>();

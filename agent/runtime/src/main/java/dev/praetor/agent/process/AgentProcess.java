@@ -12,6 +12,7 @@ import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.doctor.RuntimeCheck;
+import dev.praetor.agent.join.EnrolledIdentity;
 import dev.praetor.agent.join.FirstStart;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.start.Banner;
@@ -172,7 +173,7 @@ public final class AgentProcess {
 
     private RuntimeConfig load() throws StartException {
         try {
-            return ConfigLoader.load(sources, HostAddresses.ofThisMachine(), clusterSettings);
+            return ConfigLoader.load(sources, HostAddresses.ofThisMachine(), clusterSettings, new EnrolledIdentity());
         } catch (ConfigException e) {
             throw new StartException(e.text(), e.advice());
         }

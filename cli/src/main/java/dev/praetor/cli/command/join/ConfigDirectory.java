@@ -11,6 +11,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.key.GossipKeys;
 import dev.praetor.agent.config.key.Key;
 import dev.praetor.agent.join.CredentialFiles;
+import dev.praetor.agent.join.EnrolledIdentity;
 import dev.praetor.agent.local.PrivateFiles;
 import dev.praetor.agent.start.HostName;
 import dev.praetor.base.file.FileModes;
@@ -102,7 +103,7 @@ record ConfigDirectory(Path path, Map<Key<String>, String> flagSettings) {
         ConfigSources sources =
                 new ConfigSources(false, Map.of(), Map.of(), paths, "", List.of(), List.of(), HostName.ofThisMachine());
         try {
-            return ConfigLoader.load(sources, HostAddresses.ofThisMachine(), json(settings));
+            return ConfigLoader.load(sources, HostAddresses.ofThisMachine(), json(settings), new EnrolledIdentity());
         } catch (ConfigException e) {
             throw new SetupException((e.text() + "\n" + e.advice()).strip());
         }

@@ -13,6 +13,8 @@ import dev.praetor.base.pki.SubjectNames;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.gossip.Member;
+import dev.praetor.gossip.cluster.EnrollmentTag;
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
@@ -76,6 +78,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JoinTest {
 
@@ -435,6 +439,45 @@ class JoinTest {
                 .isTrue();
         assertThat(departedServers()).isEmpty();
         assertThat(second.call(JoinMethods.REMOVE, prune)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.7.0, true", "0.7.0, false", "0.8.0, true", "0.8.0, false"})
+    void serverIsNotRevokedWhileItRunsUnderAnotherName(String release, boolean oldNameListed) {
+        NodeClaim claim = claim(server.call(JoinMethods.ENROLL, request(token(true, 1), "s4")));
+        String id = UUID.randomUUID().toString();
+        if (oldNameListed) {
+            cluster.gossip.alive(FakeGossip.client("s4", id));
+            cluster.gossip.left("s4");
+        }
+        startRenamed(id, release, release.equals("0.7.0") ? EnrollmentTag.NONE : new EnrollmentTag(claim.id(), true));
+        RemoveRequest prune = new RemoveRequest("", "s4", "", false, TestServer.NO_TOKEN);
+        String objection = "the live member \"s4-prod\" appears to use the certificate of \"s4\"";
+
+        assertThat(server.rejection(JoinMethods.REMOVE, prune)).contains(objection);
+        assertThat(server.rejection(JoinMethods.ENROLL, request(token(true, 1), "s4"))).contains(objection);
+        assertThat(departedServers()).isEmpty();
+
+        cluster.gossip.left("s4-prod");
+        assertThat(server.call(JoinMethods.REMOVE, prune)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.7.0, '', true", "0.8.0, '', false", "0.8.0, another, false"})
+    void renamedOrManualServerProtectsNoOtherNode(String release, String enrollment, boolean listed) {
+        server.call(JoinMethods.ENROLL, request(token(true, 1), "s5"));
+        if (listed) {
+            cluster.gossip.alive(FakeGossip.client("s5", UUID.randomUUID().toString()));
+            cluster.gossip.left("s5");
+        }
+        startRenamed(UUID.randomUUID().toString(), release, new EnrollmentTag(enrollment, true));
+
+        assertThat(server.call(JoinMethods.REMOVE, new RemoveRequest("", "s5", "", false, TestServer.NO_TOKEN))).isTrue();
+    }
+
+    private void startRenamed(String id, String release, EnrollmentTag enrollment) {
+        Member member = FakeGossip.server("s4-prod", id, 9304, enrollment.addTo(Map.of()));
+        cluster.gossip.alive(ServerTags.member(member.name(), member.address(), PraetorTag.addTo(member.tags(), release + "+1a2b")));
     }
 
     private Optional<String> departedServers(String... raftPeers) {
