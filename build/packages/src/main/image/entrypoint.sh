@@ -23,6 +23,10 @@ case ${1-} in
     -h | -help | --help | -v | -version | --version) set -- praetor "$@" ;;
     '' | -*) set -- agent "$@" ;;
 esac
+# A reload must not kill a starting agent, which handles the signal later. Other programs keep the default action.
+case "$* " in
+    'agent '* | 'praetor agent '* | 'consul agent '* | 'init '*'-run '* | 'join '*'-run '*) trap '' HUP ;;
+esac
 # `init` and `join -run` set up the agent, so they get the same directories and addresses.
 case "$* " in
     'agent '* | 'init '* | 'join '*'-run '*) command=$1 ;;

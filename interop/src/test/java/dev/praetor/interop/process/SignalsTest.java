@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests signal handling in an agent started under {@code nohup} (spec/cli.md section 1.7). */
+/** Tests signal handling in an agent, also under {@code nohup} (spec/cli.md section 1.7). */
 @Tag("slow")
 final class SignalsTest {
 
@@ -49,6 +49,31 @@ final class SignalsTest {
                     .atMost(Duration.ofSeconds(60))
                     .until(() -> agent.log().contains("agent: Caught: signal=hangup"));
             assertThat(agent.process().isAlive()).isTrue();
+        }
+    }
+
+    /** The JVM's options and the last configuration file come from pipes, which hold the start at those two points. */
+    @Test
+    void hangupsDuringTheStartLoseNoEditAndAreNotIgnoredInChildren() throws IOException {
+        Files.writeString(directory.resolve("first.hcl"), "");
+        Files.writeString(directory.resolve("edited"), """
+            enable_local_script_checks = true
+            check { name = "child", interval = "1s", args = ["grep", "SigIgn", "/proc/self/status"] }
+            """);
+        String launcher = script("""
+            cd '%s' && mkfifo options last.hcl
+            {
+                { kill -HUP $$; rm options; touch options; } >options
+                { mv edited first.hcl; rm last.hcl; touch last.hcl; kill -HUP $$; } >last.hcl
+            } &
+            export PRAETOR_JAVA_OPTIONS="$PRAETOR_JAVA_OPTIONS -XX:Flags=options"
+            exec env --default-signal=HUP '%s' "$@" -config-file=first.hcl -config-file=last.hcl
+            """.formatted(directory, Executable.path()));
+
+        try (TestAgent agent = TestAgent.start(launcher, directory, List.of("-dev"))) {
+            // SIGHUP is the mask's lowest bit.
+            Awaitility.await().untilAsserted(() -> assertThat(agent.get("/v1/agent/checks").body())
+                    .containsPattern("SigIgn:..[0-9a-f]{15}[02468ace]"));
         }
     }
 
@@ -88,8 +113,12 @@ final class SignalsTest {
     }
 
     private String underNohup() throws IOException {
+        return script("exec nohup " + Executable.path() + " \"$@\"\n");
+    }
+
+    private String script(String commands) throws IOException {
         Path script = directory.resolve("praetor");
-        Files.writeString(script, "#!/bin/sh\nexec nohup " + Executable.path() + " \"$@\"\n");
+        Files.writeString(script, "#!/bin/sh\n" + commands);
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
         return script.toString();
     }

@@ -18,6 +18,7 @@ import dev.praetor.agent.local.Done;
 import dev.praetor.agent.start.Banner;
 import dev.praetor.agent.start.DataDirectory;
 import dev.praetor.agent.start.FatalExit;
+import dev.praetor.agent.start.Hangups;
 import dev.praetor.agent.start.HeapGuard;
 import dev.praetor.agent.start.HostId;
 import dev.praetor.agent.start.Logs;
@@ -76,6 +77,7 @@ public final class AgentProcess {
     private final PrintStream out;
     private final OutputStream logStream;
     private final PrintStream errors;
+    private final Hangups hangups = new Hangups();
 
     /**
      * The settings from {@code auto_config} or for the first start after {@code init}, as a JSON configuration file.
@@ -105,6 +107,7 @@ public final class AgentProcess {
     public int run() throws StartException {
         ServerName.ignoreInServers();
         Preloader preloader = Preloader.start();
+        hangups.install();
         RuntimeConfig config = load();
         if (config.node().server() && !config.node().devMode() && Platform.current() != Platform.UNIX) {
             throw new StartException(
@@ -247,13 +250,14 @@ public final class AgentProcess {
                 reloads,
                 fatal,
                 LogSystem.current());
-        Signals signals = Signals.install(config.settings(), shutdown, reloads::onSignal);
+        Signals signals = Signals.install(config.settings(), shutdown);
         try (HeapGuard _ = HeapGuard.start(config.node(), halt)) {
             StartRules.check(config);
             PidFile pidFile = PidFile.write(config.get(NodeKeys.PID_FILE));
             Agent agent = Agent.start(config, nodeId, tls, host);
             started.accept(agent);
             reloads.begin(agent);
+            hangups.deliverTo(reloads::onSignal);
             signals.started(() -> {
                 errors.print(agent.metricsText());
                 errors.flush();
@@ -273,7 +277,7 @@ public final class AgentProcess {
         } catch (StartException e) {
             return failedStart(e.text());
         } finally {
-            signals.close();
+            hangups.defer();
         }
     }
 

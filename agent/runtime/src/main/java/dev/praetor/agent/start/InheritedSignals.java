@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects signals that the parent process set to ignored, as {@code nohup} does with SIGHUP. The JVM installs no
+ * Detects signals that the parent process set to ignored, as the launcher does with SIGHUP. The JVM installs no
  * handler for such a signal without {@link #allowHandler}. Detection works only on Linux. Stateless.
  */
 final class InheritedSignals {

@@ -7,38 +7,28 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles SIGINT, SIGTERM, SIGALRM, SIGHUP and SIGUSR1 on JVM threads (spec/cli.md section 1.7). */
+/** Handles SIGINT, SIGTERM, SIGALRM and SIGUSR1 on JVM threads (spec/cli.md section 1.7). */
 public final class Signals {
 
     private static final Logger log = LoggerFactory.getLogger("agent");
 
     private final CompletableFuture<ShutdownMode> shutdownRequest;
-    private final Runnable reload;
     /** {@code null} until the agent runs. */
     private volatile @Nullable Runnable printMetrics;
 
-    private Signals(CompletableFuture<ShutdownMode> shutdownRequest, Runnable reload) {
+    private Signals(CompletableFuture<ShutdownMode> shutdownRequest) {
         this.shutdownRequest = shutdownRequest;
-        this.reload = reload;
     }
 
-    /**
-     * Installs the handlers.
-     *
-     * @param reload runs on SIGHUP once the agent is running
-     */
-    public static Signals install(Settings settings, CompletableFuture<ShutdownMode> shutdownRequest, Runnable reload) {
+    /** Installs the handlers. */
+    public static Signals install(Settings settings, CompletableFuture<ShutdownMode> shutdownRequest) {
         boolean leaveOnInterrupt = !settings.get(NodeKeys.SKIP_LEAVE_ON_INTERRUPT);
         boolean leaveOnTerminate = settings.get(NodeKeys.LEAVE_ON_TERMINATE);
-        Signals signals = new Signals(shutdownRequest, reload);
+        Signals signals = new Signals(shutdownRequest);
         ProcessSignal.handle("INT", () -> signals.onShutdownSignal("interrupt", stop(leaveOnInterrupt)));
         ProcessSignal.handle("TERM", () -> signals.onShutdownSignal("terminated", stop(leaveOnTerminate)));
         // The JVM uses SIGUSR2 itself. And this signal ends a release that does not handle it, as an upgrade needs.
         ProcessSignal.handle("ALRM", () -> signals.onShutdownSignal("alarm clock", ShutdownMode.plannedRestart()));
-        if (InheritedSignals.isIgnored(InheritedSignals.HANGUP)) {
-            InheritedSignals.allowHandler(InheritedSignals.HANGUP);
-        }
-        ProcessSignal.handle("HUP", signals::onHangup);
         ProcessSignal.handle("USR1", signals::dumpMetrics);
         return signals;
     }
@@ -60,18 +50,6 @@ public final class Signals {
         shutdownRequest.complete(mode);
     }
 
-    private void onHangup() {
-        if (printMetrics == null) {
-            log.atError()
-                    .addKeyValue("signal", "hangup")
-                    .addKeyValue("error", "cannot reload before agent started")
-                    .log("Caught");
-            return;
-        }
-        log.atInfo().addKeyValue("signal", "hangup").log("Caught");
-        reload.run();
-    }
-
     private void dumpMetrics() {
         Runnable print = printMetrics;
         if (print != null) {
@@ -79,13 +57,8 @@ public final class Signals {
         }
     }
 
-    /** Enables reloads and the SIGUSR1 metrics dump. */
+    /** Enables the SIGUSR1 metrics dump. */
     public void started(Runnable print) {
         printMetrics = print;
-    }
-
-    /** Hangups are ignored from now on. */
-    public void close() {
-        ProcessSignal.handle("HUP", () -> {});
     }
 }
