@@ -83,6 +83,25 @@ final class EnrolledAgentsTest {
                 .contains("\"membership\",\"Level\":\"ok\"", "\"dns\",\"Level\":\"ok\""));
     }
 
+    @Test
+    void serverKeepsItsNameAndFailsTheLostMachinesOfASnapshot() throws IOException {
+        run(Map.of(), "init", configure("s1", -1));
+        token = Files.readString(directory.resolve("s1/management.token")).strip();
+        Files.writeString(directory.resolve("s1/rename.hcl"), "node_name = \"other\"");
+        TestAgent server = start("s1");
+        assertThat(directory.resolve("s1/cluster/node-name")).hasContent("s1");
+        server.put("/v1/catalog/register?token=" + token, """
+            {"Node": "lost", "Address": "127.0.0.9", "Check": {"CheckID": "serfHealth", "Name": "a", "Status": "passing"}}
+            """);
+
+        run(server, "snapshot", "save", "lost.snap");
+        run(server, "snapshot", "restore", "lost.snap");
+
+        await().untilAsserted(() -> assertThat(get(server, "health/state/critical"))
+                .contains("\"Node\":\"lost\"")
+                .doesNotContain("\"Node\":\"s1\""));
+    }
+
     private String configure(String node, int dns) throws IOException {
         Path config = Files.createDirectory(directory.resolve(node));
         Files.writeString(

@@ -64,8 +64,22 @@ final class ScheduledSnapshotsTest {
                 .allSatisfy(file -> ArchiveReader.read(Files.newInputStream(file), _ -> {}));
 
         try (TestAgent agent = TestAgent.start(directory, List.of("-dev", schedule("1h")))) {
+            agent.put("/v1/kv/a", "an empty cluster saves nothing next to older snapshots");
             await().until(() -> agent.get(STATUS).body().matches(SAVED));
             assertThat(files(".partial")).isEmpty();
+        }
+    }
+
+    @Test
+    void rebuiltClusterSavesNothingUntilItIsRestored() throws IOException {
+        Path real = Files.createDirectory(backups()).resolve("consul-1000000000000000000.snap");
+        Files.write(real, Snapshots.ofKeys("k", 0));
+        try (TestAgent agent = TestAgent.start(directory, List.of("-dev", schedule("100ms")))) {
+            await().until(() -> agent.get(STATUS).body().contains("the cluster is empty"));
+            assertThat(files("")).containsExactly(real);
+
+            assertThat(Snapshots.restore(agent.url(), Files.readAllBytes(real)).status()).isEqualTo(200);
+            await().until(() -> agent.get(STATUS).body().matches(SAVED));
         }
     }
 

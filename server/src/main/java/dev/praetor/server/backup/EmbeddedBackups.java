@@ -5,14 +5,17 @@ import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
+import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.snapshot.BackupPlan;
+import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.snapshot.StateArchive;
 import dev.praetor.state.backup.BackupStateModule;
 import dev.praetor.state.backup.BackupTable;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ final class EmbeddedBackups implements LeaderTask {
     private final Clock clock;
     private final Timers timers;
     private final Executor executor;
+    private final Instant serverStart;
 
     /** Null until the agent has passed its configuration. */
     private @Nullable EffectivePlan source;
@@ -47,6 +51,7 @@ final class EmbeddedBackups implements LeaderTask {
         this.clock = clock;
         this.timers = timers;
         this.executor = executor;
+        this.serverStart = Instant.ofEpochMilli(clock.wallMillis());
     }
 
     /** Restarts the schedule if the plan has changed. Thread-safe. */
@@ -89,17 +94,24 @@ final class EmbeddedBackups implements LeaderTask {
         plan = source == null ? null : source.get();
         if (leading && plan != null && !plan.destinations().isEmpty()) {
             BackupReport previous = BackupTable.embedded(consensus.snapshot());
+            List<BackupStatus> statuses = previous == null ? List.of() : previous.statuses();
+            List<Destination> destinations = plan.destinations().stream().map(each -> guardIfNew(each, statuses)).toList();
             schedule = new BackupSchedule(
-                    plan,
+                    new BackupPlan(plan.interval(), plan.retain(), destinations),
                     out -> StateArchive.of(consensus.snapshot(), consensus, clock)
                             .writeTo(out),
-                    previous == null ? List.of() : previous.statuses(),
+                    statuses,
                     clock,
                     timers,
                     () -> executor.execute(this::report));
             schedule.start();
         }
         report();
+    }
+
+    private Destination guardIfNew(Destination destination, List<BackupStatus> statuses) {
+        boolean used = statuses.stream().anyMatch(status -> status.destination().equals(destination.name()) && status.lastSuccess() != null);
+        return used ? destination : new GuardedDestination(destination, consensus::snapshot, serverStart);
     }
 
     /** Writes the status if it differs from the stored one. A cluster that never had a schedule writes nothing. */

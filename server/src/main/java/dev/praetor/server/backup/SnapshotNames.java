@@ -18,6 +18,10 @@ final class SnapshotNames {
         return "consul-" + time.toEpochMilli() * NANOS_PER_MILLI + ".snap";
     }
 
+    static boolean anyBefore(List<String> names, Instant time) {
+        return names.stream().anyMatch(name -> NAME.matcher(name).matches() && name.compareTo(at(time)) < 0);
+    }
+
     /**
      * Returns the oldest snapshots beyond {@code retain}. Other names, such as {@code consul-20250101.snap}, are not
      * ours to delete. Snapshots dated after the new one have their own limit of {@code retain}. Either their clock or

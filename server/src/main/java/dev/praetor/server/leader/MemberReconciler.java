@@ -93,6 +93,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     /** Whether this server has led long enough to have seen all members. A freshly started server knows none. */
     private boolean hasSeenAllMembers;
 
+    /** From a restore until the next full pass, nodes that are not enrolled fail instead of being removed. */
+    private boolean justRestored;
+
     /** While paused, only the Raft configuration is reconciled. */
     private boolean paused;
 
@@ -152,7 +155,8 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
      * As in Consul, members are reconciled with a restored catalog only in the next full pass, here one whole interval
      * later, so that clients can see the restored data. The exception is a member whose name the restored catalog
      * assigns to another node ID. It is reconciled immediately, because its agent could not register anything until
-     * then.
+     * then. And in a cluster from {@code init}, a node that is neither a member nor enrolled is marked failed at once,
+     * because no agent can update its checks. After a rebuild, that applies to every node of the lost cluster.
      */
     @Override
     public void restored(long sameTerm) {
@@ -163,6 +167,8 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
                 reconcileMember(member.name());
             }
         }
+        justRestored = true;
+        reconcileAgentNodes(name -> MemberIdentity.lacksEnrollment(state, name) && find(name) == null);
     }
 
     @Override
@@ -236,6 +242,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     }
 
     private void reconcileAll() {
+        justRestored = false;
         namesById = null;
         reconcileRemaining(members.members().iterator(), new HashSet<>(), term, clock.nanoTime());
     }
@@ -255,16 +262,16 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         if (hasSeenAllMembers) {
-            reconcileNonMembers(names);
+            reconcileAgentNodes(name -> !names.contains(Names.lower(name)));
         }
         hasSeenAllMembers = true;
         observer.recordDuration(Work.RECONCILE, clock.nanoTime() - started);
     }
 
-    private void reconcileNonMembers(Set<String> names) {
+    private void reconcileAgentNodes(Predicate<String> selected) {
         for (HealthCheck check :
                 new ListChecksInState("any", Map.of()).run(consensus.snapshot()).value()) {
-            if (check.checkId().equals(HealthCheck.SERF_HEALTH) && !names.contains(Names.lower(check.node()))) {
+            if (check.checkId().equals(HealthCheck.SERF_HEALTH) && selected.test(check.node())) {
                 reconcileMember(check.node());
             }
         }
@@ -518,7 +525,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             done.accept(true);
             return;
         }
-        if (keptByCleanup.test(name)) {
+        if (keptByCleanup.test(name) || (justRestored && MemberIdentity.lacksEnrollment(state, name))) {
             handleFailed(new MemberEntry(datacenter, node.node(), node.id(), node.address(), null), done);
             return;
         }

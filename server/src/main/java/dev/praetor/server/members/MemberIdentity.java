@@ -38,6 +38,11 @@ public final class MemberIdentity {
                 : null;
     }
 
+    /** Returns whether the cluster is from {@code init}, and has not enrolled a name. */
+    public static boolean lacksEnrollment(StateReader state, String name) {
+        return JoinTables.authority(state) != null && JoinTables.node(state, name) == null;
+    }
+
     /** Returns whether a member says that it has an enrollment which was removed or replaced. */
     public static boolean isRevoked(StateReader state, Member member) {
         EnrolledNode enrolled = JoinTables.node(state, member.name());
