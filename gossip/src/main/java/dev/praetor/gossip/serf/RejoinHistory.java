@@ -17,7 +17,9 @@ public final class RejoinHistory {
     public static Set<String> addressesOf(String name, Path snapshot) {
         String prefix = "alive: " + name + " ";
         try {
-            return new RejoinFile(snapshot).read().lines()
+            return new RejoinFile(snapshot)
+                    .read()
+                    .lines()
                     .filter(line -> line.startsWith(prefix) && line.lastIndexOf(' ') < prefix.length())
                     .map(line -> line.substring(prefix.length()))
                     .collect(Collectors.toSet());

@@ -72,8 +72,10 @@ final class SignalsTest {
 
         try (TestAgent agent = TestAgent.start(launcher, directory, List.of("-dev"))) {
             // SIGHUP is the mask's lowest bit.
-            Awaitility.await().untilAsserted(() -> assertThat(agent.get("/v1/agent/checks").body())
-                    .containsPattern("SigIgn:..[0-9a-f]{15}[02468ace]"));
+            Awaitility.await()
+                    .untilAsserted(
+                            () -> assertThat(agent.get("/v1/agent/checks").body())
+                                    .containsPattern("SigIgn:..[0-9a-f]{15}[02468ace]"));
         }
     }
 

@@ -78,7 +78,8 @@ final class ScheduledSnapshotsTest {
             await().until(() -> agent.get(STATUS).body().contains("the cluster is empty"));
             assertThat(files("")).containsExactly(real);
 
-            assertThat(Snapshots.restore(agent.url(), Files.readAllBytes(real)).status()).isEqualTo(200);
+            assertThat(Snapshots.restore(agent.url(), Files.readAllBytes(real)).status())
+                    .isEqualTo(200);
             await().until(() -> agent.get(STATUS).body().matches(SAVED));
         }
     }

@@ -95,7 +95,9 @@ final class EmbeddedBackups implements LeaderTask {
         if (leading && plan != null && !plan.destinations().isEmpty()) {
             BackupReport previous = BackupTable.embedded(consensus.snapshot());
             List<BackupStatus> statuses = previous == null ? List.of() : previous.statuses();
-            List<Destination> destinations = plan.destinations().stream().map(each -> guardIfNew(each, statuses)).toList();
+            List<Destination> destinations = plan.destinations().stream()
+                    .map(each -> guardIfNew(each, statuses))
+                    .toList();
             schedule = new BackupSchedule(
                     new BackupPlan(plan.interval(), plan.retain(), destinations),
                     out -> StateArchive.of(consensus.snapshot(), consensus, clock)
@@ -110,7 +112,8 @@ final class EmbeddedBackups implements LeaderTask {
     }
 
     private Destination guardIfNew(Destination destination, List<BackupStatus> statuses) {
-        boolean used = statuses.stream().anyMatch(status -> status.destination().equals(destination.name()) && status.lastSuccess() != null);
+        boolean used = statuses.stream()
+                .anyMatch(status -> status.destination().equals(destination.name()) && status.lastSuccess() != null);
         return used ? destination : new GuardedDestination(destination, consensus::snapshot, serverStart);
     }
 

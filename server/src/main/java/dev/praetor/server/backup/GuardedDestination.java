@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  *
  * @param serverStart snapshots from after this time may be this cluster's own
  */
-record GuardedDestination(Destination target, Supplier<StateSnapshot> state, Instant serverStart) implements Destination {
+record GuardedDestination(Destination target, Supplier<StateSnapshot> state, Instant serverStart)
+        implements Destination {
 
     @Override
     public void store(String fileName, SavedSnapshot.Archive archive) throws IOException {

@@ -21,7 +21,9 @@ public record QuorumGuard(ServerContext context) {
     public @Nullable String objection(String node) {
         StateSnapshot state = context.consensus().snapshot();
         EnrolledNode enrolled = JoinTables.node(state, node);
-        List<Member> renamed = enrolled == null ? List.of() : RenamedMembers.of(enrolled, state, context.pools().lan().members());
+        List<Member> renamed = enrolled == null
+                ? List.of()
+                : RenamedMembers.of(enrolled, state, context.pools().lan().members());
         for (Member member : renamed) {
             String objection = member.status() == MemberStatus.ALIVE
                     ? "the live member " + GoQuote.quote(member.name()) + " appears to use the certificate of "

@@ -45,7 +45,8 @@ final class RenamedMembers {
         if (!enrollment.isEmpty()) {
             return node.id().startsWith(enrollment);
         }
-        if (!PraetorTag.isSet(member) || !OLDER_BUILD.matcher(PraetorTag.buildOf(member)).matches()) {
+        if (!PraetorTag.isSet(member)
+                || !OLDER_BUILD.matcher(PraetorTag.buildOf(member)).matches()) {
             return false;
         }
         if (original != null) {

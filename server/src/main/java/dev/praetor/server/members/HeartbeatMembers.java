@@ -35,7 +35,8 @@ public final class HeartbeatMembers {
     public static Member of(String datacenter, AgentDetails agent) {
         Map<String, String> tags = new ClientTags(datacenter, agent.id(), agent.reconnectTimeout()).lan();
         tags.put("build", agent.build());
-        tags = NoGossipTag.addTo(PraetorTag.addTo(new EnrollmentTag(agent.enrollment(), false).addTo(tags), agent.praetorBuild()));
+        tags = NoGossipTag.addTo(
+                PraetorTag.addTo(new EnrollmentTag(agent.enrollment(), false).addTo(tags), agent.praetorBuild()));
         return ServerTags.member(
                 agent.name(), new InetSocketAddress(GoAddress.of(agent.address()), 0), Map.copyOf(tags));
     }

@@ -34,7 +34,12 @@ final class ConfigBuilder {
     private final List<String> warnings;
     private final List<String> collected = new ArrayList<>();
 
-    ConfigBuilder(Settings settings, ConfigSources sources, HostAddresses host, PreviousIdentity previous, List<String> warnings) {
+    ConfigBuilder(
+            Settings settings,
+            ConfigSources sources,
+            HostAddresses host,
+            PreviousIdentity previous,
+            List<String> warnings) {
         this.settings = settings;
         this.sources = sources;
         this.host = host;

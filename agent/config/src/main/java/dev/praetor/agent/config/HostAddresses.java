@@ -48,10 +48,11 @@ public record HostAddresses(LocalHost machine) {
     @Nullable
     String successorOf(InetAddress previous, boolean ipv4) {
         Predicate<InterfaceAddress> detected = each -> !isLoopback(each) && (ipv4 ? isPrivate4(each) : isPublic6(each));
-        List<String> found = matching(detected.and(each -> each.subnet().inetAddress().equals(previous)));
+        List<String> found =
+                matching(detected.and(each -> each.subnet().inetAddress().equals(previous)));
         if (found.isEmpty()) {
-            found = matching(detected.and(
-                    each -> new Subnet(each.subnet().inetAddress(), each.subnet().prefix()).contains(previous)));
+            found = matching(detected.and(each ->
+                    new Subnet(each.subnet().inetAddress(), each.subnet().prefix()).contains(previous)));
         }
         return found.size() == 1 ? found.getFirst() : null;
     }

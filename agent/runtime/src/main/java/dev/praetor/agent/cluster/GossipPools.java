@@ -111,8 +111,7 @@ public final class GossipPools implements AutoCloseable {
                 config.settings().get(ServerKeys.READ_REPLICA) && !config.node().bootstrap()
                         ? ServerTags.asReadReplica(tags.lan())
                         : tags.lan();
-        Map<String, String> allTags =
-                PeerPortTag.addTo(CapacityTag.addTo(enrollment.addTo(lanTags)), config);
+        Map<String, String> allTags = PeerPortTag.addTo(CapacityTag.addTo(enrollment.addTo(lanTags)), config);
         Advertisement advertisement = config.settings().get(ServerKeys.MIGRATE_FROM_CONSUL)
                 ? Advertisement.besideConsul(datacenter, allTags, stage)
                 : new Advertisement(
@@ -257,7 +256,12 @@ public final class GossipPools implements AutoCloseable {
     }
 
     private static Pool openClientPool(
-            RuntimeConfig config, String nodeId, EnrollmentTag enrollment, PoolHub events, Metrics metrics, Timers timers)
+            RuntimeConfig config,
+            String nodeId,
+            EnrollmentTag enrollment,
+            PoolHub events,
+            Metrics metrics,
+            Timers timers)
             throws IOException {
         String datacenter = config.node().datacenter();
         ClientTags client = new ClientTags(datacenter, nodeId, config.get(GossipKeys.ADVERTISE_RECONNECT_TIMEOUT));
@@ -272,7 +276,12 @@ public final class GossipPools implements AutoCloseable {
     }
 
     private static Pool openHeartbeatPool(
-            RuntimeConfig config, String nodeId, EnrollmentTag enrollment, PoolHub events, Metrics metrics, Timers timers) {
+            RuntimeConfig config,
+            String nodeId,
+            EnrollmentTag enrollment,
+            PoolHub events,
+            Metrics metrics,
+            Timers timers) {
         AgentDetails agent = HeartbeatMembers.describe(
                 config.node().name(),
                 nodeId,

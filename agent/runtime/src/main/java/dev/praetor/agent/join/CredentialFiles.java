@@ -77,7 +77,8 @@ public record CredentialFiles(Path directory) {
         NodeClaim claim = files == null ? null : files.claim();
         return claim == null
                 ? EnrollmentTag.NONE
-                : new EnrollmentTag(claim.id(), !Names.same(claim.name(), config.node().name()));
+                : new EnrollmentTag(
+                        claim.id(), !Names.same(claim.name(), config.node().name()));
     }
 
     @Nullable

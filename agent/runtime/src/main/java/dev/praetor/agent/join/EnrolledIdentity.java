@@ -42,7 +42,8 @@ public final class EnrolledIdentity implements PreviousIdentity {
     @Override
     public @Nullable InetAddress address(Settings settings) {
         CredentialFiles files = CredentialFiles.of(settings);
-        List<InetAddress> addresses = files == null ? List.of() : files.certifiedNames().addresses();
+        List<InetAddress> addresses =
+                files == null ? List.of() : files.certifiedNames().addresses();
         return addresses.isEmpty() ? null : addresses.getFirst();
     }
 
@@ -59,7 +60,9 @@ public final class EnrolledIdentity implements PreviousIdentity {
         if (!settings.get(GossipKeys.LAN_ENABLED) || (isConfigured(settings) && requested.equals(enrolled))) {
             name = enrolled;
         } else if (name.isEmpty()) {
-            name = requested.equals(enrolled) || hasRunAs(requested, enrolled, settings, network) ? requested : enrolled;
+            name = requested.equals(enrolled) || hasRunAs(requested, enrolled, settings, network)
+                    ? requested
+                    : enrolled;
         }
         if (!name.equals(enrolled)) {
             warnings.accept("This agent runs as " + GoQuote.quote(name) + ", but its certificate and ACL token are for "
@@ -84,7 +87,8 @@ public final class EnrolledIdentity implements PreviousIdentity {
         if (isConfigured(settings)) {
             return !seenAt.isEmpty();
         }
-        InetSocketAddress own = new InetSocketAddress(GoAddress.of(network.advertise()), network.ports().serfLan());
+        InetSocketAddress own = new InetSocketAddress(
+                GoAddress.of(network.advertise()), network.ports().serfLan());
         return seenAt.contains(GoAddress.text(own))
                 || !Collections.disjoint(seenAt, RejoinHistory.addressesOf(enrolled, snapshot));
     }

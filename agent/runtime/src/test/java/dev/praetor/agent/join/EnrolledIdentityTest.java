@@ -151,7 +151,8 @@ class EnrolledIdentityTest {
                 "retry_join", List.of("10.0.0.1"),
                 "enrollment", Map.of("directory", directory.toString()));
         List<InterfaceAddress> interfaces = Stream.of(addresses.split(" ", -1))
-                .map(each -> new InterfaceAddress("eth0", Set.of(InterfaceFlag.UP), IpPrefix.of(GoAddress.of(each), 24)))
+                .map(each ->
+                        new InterfaceAddress("eth0", Set.of(InterfaceFlag.UP), IpPrefix.of(GoAddress.of(each), 24)))
                 .toList();
         return ConfigLoader.load(
                 new ConfigSources(false, Map.of(), joined, List.of(), "", List.of(settings), List.of(), hostName),

@@ -455,7 +455,8 @@ class JoinTest {
         String objection = "the live member \"s4-prod\" appears to use the certificate of \"s4\"";
 
         assertThat(server.rejection(JoinMethods.REMOVE, prune)).contains(objection);
-        assertThat(server.rejection(JoinMethods.ENROLL, request(token(true, 1), "s4"))).contains(objection);
+        assertThat(server.rejection(JoinMethods.ENROLL, request(token(true, 1), "s4")))
+                .contains(objection);
         assertThat(departedServers()).isEmpty();
 
         cluster.gossip.left("s4-prod");
@@ -472,12 +473,14 @@ class JoinTest {
         }
         startRenamed(UUID.randomUUID().toString(), release, new EnrollmentTag(enrollment, true));
 
-        assertThat(server.call(JoinMethods.REMOVE, new RemoveRequest("", "s5", "", false, TestServer.NO_TOKEN))).isTrue();
+        assertThat(server.call(JoinMethods.REMOVE, new RemoveRequest("", "s5", "", false, TestServer.NO_TOKEN)))
+                .isTrue();
     }
 
     private void startRenamed(String id, String release, EnrollmentTag enrollment) {
         Member member = FakeGossip.server("s4-prod", id, 9304, enrollment.addTo(Map.of()));
-        cluster.gossip.alive(ServerTags.member(member.name(), member.address(), PraetorTag.addTo(member.tags(), release + "+1a2b")));
+        cluster.gossip.alive(
+                ServerTags.member(member.name(), member.address(), PraetorTag.addTo(member.tags(), release + "+1a2b")));
     }
 
     private Optional<String> departedServers(String... raftPeers) {
