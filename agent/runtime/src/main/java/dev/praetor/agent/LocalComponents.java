@@ -21,6 +21,7 @@ import dev.praetor.agent.local.DefinitionRejectedException;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.ExposedPorts;
+import dev.praetor.agent.local.LocalChange;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
@@ -230,10 +231,11 @@ public final class LocalComponents implements AutoCloseable {
         antiEntropy.onRemovalGossip();
     }
 
-    /** Retries denied updates after the agent's tokens changed. */
+    /** Retries denied updates after the agent's tokens changed, and passes the default token on to proxies. */
     public void tokensChanged() {
         centralConfig.retry();
         antiEntropy.tokensChanged();
+        state.announce(new LocalChange(services(), Set.of()));
     }
 
     /** Stops syncing. The leader deregisters a node that leaves, and a late write would register it again. */

@@ -28,7 +28,14 @@ record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
                 new LeafTelemetry(agent.metrics, agent.config.get(TelemetryKeys.CERTIFICATE_ENABLED)));
         agent.lifecycle.onStop(Stop.JOBS, certificates::close);
         AgentMesh proxies = new AgentMesh(
-                agent::current, agent.localState, agent.router, agent.permissions, certificates, time, agent.metrics);
+                agent::current,
+                agent.localState,
+                agent.tokens::ofRequests,
+                agent.router,
+                agent.permissions,
+                certificates,
+                time,
+                agent.metrics);
 
         IntentionDefault intentions = IntentionDefault.of(agent.config);
         AgentConnectEndpoints.register(agent.routes, http.api(), http.guard(), certificates::read, intentions);

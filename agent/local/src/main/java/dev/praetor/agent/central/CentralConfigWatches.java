@@ -7,6 +7,7 @@ import dev.praetor.agent.local.CentralStatus;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalState;
+import dev.praetor.agent.local.RegistrationToken;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -155,11 +156,13 @@ public final class CentralConfigWatches implements AutoCloseable {
     }
 
     private BlockingQueryLoop<ServiceConfigResponse> loop(DefaultsQuery query, DefaultsWatch listener) {
+        // The token that syncs the service can also read its configuration.
+        RegistrationToken token = RegistrationToken.of(query.token(), query.origin(), tokens);
         BlockingQueryLoop.Subject<ServiceConfigResponse> subject = new BlockingQueryLoop.Subject<>(
-                index -> router.call(
+                index -> token.call(secret -> router.call(
                                 ConfigMethods.RESOLVE_SERVICE_CONFIG,
-                                query.after(index, datacenter, tokens),
-                                Caller.SELF)
+                                query.after(index, datacenter, secret),
+                                Caller.SELF))
                         .map(RpcResponse::value),
                 response -> response.queryMeta().index());
         return new BlockingQueryLoop<>(subject, MIN_QUERY_INTERVAL, listener, clock, timers, random);

@@ -1,6 +1,5 @@
 package dev.praetor.agent.central;
 
-import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.local.CentralStatus;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.Origin;
@@ -24,13 +23,12 @@ record DefaultsQuery(ServiceConfigRequest request, String token, Origin origin) 
                 : new DefaultsQuery(CentralConfig.request(local.definition()), local.token(), local.origin());
     }
 
-    /** Returns the request that blocks on an index. It uses the token that syncs the service, which can read it. */
-    ServiceConfigRequest after(long index, String datacenter, AgentTokens tokens) {
-        String agentToken = origin == Origin.CONFIG ? tokens.ofRegistrations() : tokens.ofRequests();
+    /** Returns the request that blocks on an index. */
+    ServiceConfigRequest after(long index, String datacenter, String secret) {
         return ServiceConfigRequestBuilder.from(request)
                 .datacenter(datacenter)
                 .options(new QueryOptionsBuilder()
-                        .token(token.isEmpty() ? agentToken : token)
+                        .token(secret)
                         .allowStale(true)
                         .minQueryIndex(index)
                         .build())

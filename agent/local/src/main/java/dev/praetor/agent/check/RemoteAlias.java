@@ -2,6 +2,7 @@ package dev.praetor.agent.check;
 
 import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.agent.local.LocalCheck;
+import dev.praetor.agent.local.RegistrationToken;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
@@ -9,12 +10,15 @@ import dev.praetor.check.CheckResult;
 import dev.praetor.check.Probe;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeServices;
+import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.NodeSpecificRequest;
+import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Router;
+import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +34,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
 
     private final LocalCheck check;
     private final Router router;
-    private final Supplier<String> defaultToken;
+    private final RegistrationToken token;
     private final String datacenter;
     private final CheckResultWriter results;
     private final BlockingQueryLoop<IndexedResult> loop;
@@ -49,7 +53,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
             RandomGenerator random) {
         this.check = check;
         this.router = router;
-        this.defaultToken = defaultToken;
+        this.token = new RegistrationToken(check.token(), check.origin(), defaultToken);
         this.datacenter = datacenter;
         this.results = results;
         this.loop = new BlockingQueryLoop<>(
@@ -67,13 +71,23 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
     }
 
     private Reply<IndexedResult> query(long index) {
-        return router.call(HealthMethods.NODE_CHECKS, request(index, WAIT), Caller.SELF)
-                .then(response -> evaluate(
-                        response.value().healthChecks(), response.value().meta().index()));
+        return token.call(secret -> query(index, secret));
+    }
+
+    private Reply<IndexedResult> query(long index, String secret) {
+        return router.call(HealthMethods.NODE_CHECKS, request(index, WAIT, secret), Caller.SELF)
+                .then(response -> {
+                    QueryMeta meta = response.value().meta();
+                    boolean substitute = !check.token().isEmpty() && !secret.equals(check.token());
+                    // A substitute for the check's own token must not make it pass by hiding the failing checks.
+                    return substitute && meta.resultsFilteredByAcls()
+                            ? Reply.failed(new RpcException(ErrorCode.PERMISSION_DENIED, "Permission denied"))
+                            : evaluate(response.value().healthChecks(), meta.index(), secret);
+                });
     }
 
     /** A service without checks may not exist, so in that case this also queries the node's services. */
-    private Reply<IndexedResult> evaluate(@Nullable List<HealthCheck> nodeChecks, long index) {
+    private Reply<IndexedResult> evaluate(@Nullable List<HealthCheck> nodeChecks, long index, String secret) {
         List<HealthCheck> checks = nodeChecks == null ? List.of() : nodeChecks;
         String service = check.type().probe().aliasService();
         CheckResult result = AliasRule.evaluate(checks, "", service);
@@ -82,7 +96,7 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
         if (known) {
             return Reply.of(new IndexedResult(result, index));
         }
-        return router.call(CatalogMethods.NODE_SERVICES, request(0, Duration.ZERO), Caller.SELF)
+        return router.call(CatalogMethods.NODE_SERVICES, request(0, Duration.ZERO, secret), Caller.SELF)
                 .map(response -> new IndexedResult(
                         hasService(response.value().nodeServices(), service) ? result : missing(), index));
     }
@@ -111,14 +125,14 @@ final class RemoteAlias implements RunningCheck, BlockingQueryLoop.Listener<Remo
         results.report(check, CheckResult.critical("Failure checking, retrying: " + cause.getMessage()));
     }
 
-    private NodeSpecificRequest request(long index, Duration wait) {
+    private NodeSpecificRequest request(long index, Duration wait, String secret) {
         return new NodeSpecificRequest(
                 datacenter,
                 check.type().probe().aliasNode(),
                 "",
                 false,
                 new QueryOptionsBuilder()
-                        .token(check.token().isEmpty() ? defaultToken.get() : check.token())
+                        .token(secret)
                         .minQueryIndex(index)
                         .maxQueryTime(wait)
                         .build());

@@ -8,5 +8,10 @@ public enum CentralStatus {
     PENDING,
     /** The servers could not be queried. The service is synced as defined. */
     UNAVAILABLE,
-    MERGED
+    MERGED;
+
+    /** Returns whether the service's proxy settings are known. */
+    boolean isComplete() {
+        return this == UNUSED || this == MERGED;
+    }
 }

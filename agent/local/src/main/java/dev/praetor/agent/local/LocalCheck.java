@@ -1,9 +1,11 @@
 package dev.praetor.agent.local;
 
+import dev.praetor.base.Lists;
 import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckType;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.NodeService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,28 @@ public record LocalCheck(
         HealthCheck updated =
                 HealthCheckBuilder.from(check).status(status).output(output).build();
         return new LocalCheck(updated, type, token, origin, criticalSince);
+    }
+
+    /** Returns whether this check represents maintenance mode, and so never runs. */
+    public boolean isMaintenance() {
+        return check.type().equals(CheckKind.MAINTENANCE.apiName());
+    }
+
+    /** Returns whether this check has a service's current name and tags. */
+    boolean describes(NodeService service) {
+        return check.serviceName().equals(service.service())
+                && Lists.orEmpty(check.serviceTags()).equals(Lists.orEmpty(service.tags()));
+    }
+
+    LocalCheck describing(NodeService service) {
+        if (describes(service)) {
+            return this;
+        }
+        HealthCheck updated = HealthCheckBuilder.from(check)
+                .serviceName(service.service())
+                .serviceTags(service.tags())
+                .build();
+        return new LocalCheck(updated, type, token, origin, criticalSinceNanos);
     }
 
     LocalCheck onNode(String node) {

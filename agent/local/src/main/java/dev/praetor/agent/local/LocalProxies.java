@@ -7,12 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Watches the agent's proxy registrations. Thread-safe. */
 public final class LocalProxies implements AutoCloseable {
 
     private final LocalState state;
+    private final Supplier<String> defaultToken;
     private final LocalState.Subscription subscription;
 
     /** The lists are immutable. */
@@ -21,7 +23,9 @@ public final class LocalProxies implements AutoCloseable {
     /** The watches of proxies that expose checks. Only these depend on checks. */
     private final Set<Watch> exposing = ConcurrentHashMap.newKeySet();
 
-    public LocalProxies(LocalState state) {
+    /** @param defaultToken its changes take effect when the services are {@linkplain LocalState#announce announced} */
+    public LocalProxies(LocalState state, Supplier<String> defaultToken) {
+        this.defaultToken = defaultToken;
         this.state = state;
         this.subscription = state.listen(this::changed);
     }
@@ -74,7 +78,7 @@ public final class LocalProxies implements AutoCloseable {
         synchronized void refresh() {
             // Added before the state is read, so that no change of a check is missed.
             exposing.add(this);
-            Optional<LocalProxy> now = LocalProxy.of(state.snapshot(), proxyId);
+            Optional<LocalProxy> now = LocalProxy.of(state.snapshot(), proxyId, defaultToken.get());
             if (closed || now.isEmpty() || !now.get().service().proxy().expose().checks()) {
                 exposing.remove(this);
             }

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
  * A local proxy or gateway, as the xDS server needs it.
  *
  * @param service with central configuration merged, if {@code complete}
- * @param token the token that it was registered with; empty for the agent's default
+ * @param token the token that it was registered with. Without one, the agent's default token for an API registration
  * @param checkPaths the paths of the service's HTTP and gRPC checks, if the proxy exposes them
  * @param complete false until central configuration has been read, unless it is disabled
  */
 public record LocalProxy(NodeService service, String token, List<ExposePath> checkPaths, boolean complete) {
 
     /** Returns the proxy or gateway with an ID, if it is registered. */
-    public static Optional<LocalProxy> of(LocalSnapshot snapshot, String id) {
+    public static Optional<LocalProxy> of(LocalSnapshot snapshot, String id, String defaultToken) {
         LocalService local = snapshot.service(id);
         if (local == null || local.service().kind().isEmpty()) {
             return Optional.empty();
@@ -29,8 +29,10 @@ public record LocalProxy(NodeService service, String token, List<ExposePath> che
                         .filter(check -> check.check().exposedPort() != 0)
                         .flatMap(check -> Stream.ofNullable(ExposedCheck.path(check)))
                         .toList();
-        boolean complete = local.central() == CentralStatus.UNUSED || local.central() == CentralStatus.MERGED;
-        return Optional.of(new LocalProxy(local.service(), local.token(), paths, complete));
+
+        String token = local.token().isEmpty() && local.origin() == Origin.API ? defaultToken : local.token();
+        return Optional.of(
+                new LocalProxy(local.service(), token, paths, local.central().isComplete()));
     }
 
     /** Omits the token. */

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An immutable snapshot of the agent's services and checks, ordered by ID. Unchanged entries keep their identity, and
  * the cost of an update does not depend on the number of entries.
+ *
+ * <p>A check always has the current name and tags of its service, whichever of the two was added last.
  */
 public final class LocalSnapshot {
 
@@ -72,12 +74,18 @@ public final class LocalSnapshot {
     }
 
     public LocalSnapshot with(LocalService service) {
-        return new LocalSnapshot(
+        LocalSnapshot next = new LocalSnapshot(
                 services.with(service.id(), service),
                 checks,
                 checksByService,
                 heapBytes + HeapSize.growth(service(service.id()), service),
                 new Edit(true, service.id(), edits));
+        for (LocalCheck check : checksOf(service.id())) {
+            if (!check.describes(service.service())) {
+                next = next.with(check);
+            }
+        }
+        return next;
     }
 
     public LocalSnapshot withoutService(String id) {
@@ -91,8 +99,10 @@ public final class LocalSnapshot {
                 : this;
     }
 
-    public LocalSnapshot with(LocalCheck check) {
-        String service = check.check().serviceId();
+    public LocalSnapshot with(LocalCheck given) {
+        String service = given.check().serviceId();
+        LocalService owner = service(service);
+        LocalCheck check = owner == null ? given : given.describing(owner.service());
         IdMap<IdMap<LocalCheck>> others = othersByService(check.id());
         IdMap<LocalCheck> siblings = others.get(service);
         return new LocalSnapshot(

@@ -59,7 +59,12 @@ public final class LocalState {
             snapshot = next.published();
             memory.set(snapshot.heapBytes());
         }
-        listeners.forEach(listener -> Tasks.run("local_state_listener", () -> listener.changed(applied)));
+        announce(applied);
         return true;
+    }
+
+    /** Makes the listeners look at some entries again, because something that they depend on has changed. */
+    public void announce(LocalChange change) {
+        listeners.forEach(listener -> Tasks.run("local_state_listener", () -> listener.changed(change)));
     }
 }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The effect of a config reload on the agent's services and checks. Pure.
+ * The effect of the configuration files on the agent's services and checks, at a start or a reload. Pure.
  *
  * <ul>
  *   <li>Definitions missing from the new configuration are removed.
@@ -115,14 +115,16 @@ record Reconfiguration(LocalSnapshot next, List<LocalCheck> changed, List<String
             return existing.origin() == desired.origin()
                     && existing.token().equals(desired.token())
                     && existing.type().equals(desired.type())
-                    && withoutResult(existing.check()).equals(withoutResult(desired.check()));
+                    && definedFields(existing.check()).equals(definedFields(desired.check()));
         }
 
-        private static HealthCheck withoutResult(HealthCheck check) {
+        private static HealthCheck definedFields(HealthCheck check) {
             return HealthCheckBuilder.from(check)
                     .status("")
                     .output("")
                     .exposedPort(0)
+                    .serviceName("")
+                    .serviceTags(null)
                     .build();
         }
     }

@@ -116,7 +116,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         this.local = local;
         this.catalog = new CatalogCalls(node, router, tokens, clock);
         this.journal = new SyncJournal(node.id(), observer);
-        this.writer = new CatalogWriter(catalog, journal, local.requesters());
+        this.writer = new CatalogWriter(catalog, journal, local);
         this.store = store;
         this.executor = executor;
         this.schedule = new SyncSchedule(settings, timers, random, clusterSize, this::requestFullSync);
@@ -338,7 +338,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         }
         if (!round.fullSync()
                 && (plan.services().anyMatch(this::mayHaveOverriddenTags)
-                        || writer.hasNewToken(snapshot, round.change().checks()))) {
+                        || writer.hasNewToken(snapshot, round.change()))) {
             read(new Backlog.Round(round.change(), true, round.waiting()));
             return;
         }

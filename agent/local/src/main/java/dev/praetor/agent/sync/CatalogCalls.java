@@ -4,7 +4,7 @@ import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.NodeIdentity;
-import dev.praetor.agent.local.Origin;
+import dev.praetor.agent.local.RegistrationToken;
 import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -150,17 +150,21 @@ final class CatalogCalls {
             case SyncStep.PushNode() ->
                 register(tokens.ofAgent(), caller, baseRequest().skipNodeUpdate(false));
             case SyncStep.PushService(LocalService service, List<LocalCheck> checks) ->
-                register(
-                        token(service.token(), service.origin()),
-                        caller,
-                        baseRequest()
-                                .service(service.service())
-                                .checks(checks.stream().map(LocalCheck::check).toList()));
+                RegistrationToken.of(service.token(), service.origin(), tokens)
+                        .call(token -> register(
+                                token,
+                                caller,
+                                baseRequest()
+                                        .service(service.service())
+                                        .checks(checks.stream()
+                                                .map(LocalCheck::check)
+                                                .toList())));
             case SyncStep.PushCheck(LocalCheck check) ->
-                register(
-                        requester == null ? token(check.token(), check.origin()) : requester.token(),
-                        caller,
-                        baseRequest().check(check.check()));
+                requester == null
+                        ? tokenOf(check)
+                                .call(token ->
+                                        register(token, caller, baseRequest().check(check.check())))
+                        : register(requester.token(), caller, baseRequest().check(check.check()));
             case SyncStep.DropService(String id) -> deregister(removalToken, caller, id, "");
             case SyncStep.DropCheck(String id) -> deregister(removalToken, caller, "", id);
         };
@@ -205,11 +209,7 @@ final class CatalogCalls {
         return router.call(CatalogMethods.DEREGISTER, request, caller).map(response -> response.value());
     }
 
-    /** Returns a definition's own token, or else the agent token for its origin (semantics.md 6.5). */
-    private String token(String definitionToken, Origin origin) {
-        if (!definitionToken.isEmpty()) {
-            return definitionToken;
-        }
-        return origin == Origin.CONFIG ? tokens.ofRegistrations() : tokens.ofRequests();
+    RegistrationToken tokenOf(LocalCheck check) {
+        return RegistrationToken.of(check.token(), check.origin(), tokens);
     }
 }

@@ -1,7 +1,6 @@
 package dev.praetor.agent.sync;
 
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.HealthCheckBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.ServiceAddress;
 import java.util.Collections;
@@ -50,13 +49,9 @@ final class CatalogComparison {
         return filtered;
     }
 
-    /**
-     * Compares checks, ignoring their output.
-     *
-     * @param service the check's service, whose name and tags the catalog always copies into the check
-     */
+    /** Compares checks, ignoring their output. */
     @SuppressWarnings("ReferenceEquality") // see above
-    static boolean checkExceptOutput(HealthCheck local, HealthCheck remote, @Nullable NodeService service) {
+    static boolean checkExceptOutput(HealthCheck local, HealthCheck remote) {
         if (local == remote) {
             return true;
         }
@@ -69,19 +64,8 @@ final class CatalogComparison {
                 && local.timeout().equals(remote.timeout())
                 && local.exposedPort() == remote.exposedPort()
                 && local.definition().equals(remote.definition())
-                && (sameServiceFields(local, remote)
-                        || (service != null && sameServiceFields(remote, withServiceFields(remote, service))));
-    }
-
-    private static boolean sameServiceFields(HealthCheck one, HealthCheck other) {
-        return one.serviceName().equals(other.serviceName()) && sameTags(one.serviceTags(), other.serviceTags());
-    }
-
-    private static HealthCheck withServiceFields(HealthCheck check, NodeService service) {
-        return HealthCheckBuilder.from(check)
-                .serviceName(service.service())
-                .serviceTags(service.tags())
-                .build();
+                && local.serviceName().equals(remote.serviceName())
+                && sameTags(local.serviceTags(), remote.serviceTags());
     }
 
     static boolean sameTags(@Nullable List<String> one, @Nullable List<String> other) {

@@ -2,18 +2,21 @@ package dev.praetor.agent.sync;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.AclDenial;
+import dev.praetor.agent.local.LocalChange;
 import dev.praetor.agent.local.LocalCheck;
+import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
+import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.Requesters;
 import dev.praetor.agent.local.Requesters.Requester;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.Nothing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The token that registered a check may be deleted or narrowed later. A status change of such a check is then
  *       written with the agent token. If that is denied too and the check is critical, the agent deregisters the
  *       instance, for which {@code node:write} is enough.
+ *   <li>Maintenance mode often outlasts the token of the operator who enabled it. It is then written with the service's
+ *       token, or with the agent token for the node.
  *   <li>A deregistration or status change that an API caller requested is first tried with that caller's token, so that
  *       history names it.
  *   <li>Other deregistrations use the agent token, so the agent only deregisters what it has seen in the catalog or
@@ -34,6 +39,7 @@ final class CatalogWriter {
 
     private final CatalogCalls catalog;
     private final SyncJournal journal;
+    private final LocalState state;
     private final Requesters requesters;
 
     /**
@@ -47,24 +53,37 @@ final class CatalogWriter {
     @GuardedBy("this")
     private final Map<String, String> deniedTokens = new HashMap<>();
 
-    CatalogWriter(CatalogCalls catalog, SyncJournal journal, Requesters requesters) {
+    /** The same by service ID. */
+    @GuardedBy("this")
+    private final Map<String, String> deniedServiceTokens = new HashMap<>();
+
+    CatalogWriter(CatalogCalls catalog, SyncJournal journal, LocalState state) {
         this.catalog = catalog;
         this.journal = journal;
-        this.requesters = requesters;
+        this.state = state;
+        this.requesters = state.requesters();
     }
 
     /** Starts over from entries that were just read. */
     synchronized void reset(RemoteView read) {
         stored = read.copy();
         deniedTokens.clear();
+        deniedServiceTokens.clear();
     }
 
     /**
-     * Whether one of these checks was denied and has another token now. The servers may then accept what they denied
+     * Whether one of these entries was denied and has another token now. The servers may then accept what they denied
      * before.
      */
-    synchronized boolean hasNewToken(LocalSnapshot local, Set<String> checkIds) {
-        for (String id : checkIds) {
+    synchronized boolean hasNewToken(LocalSnapshot local, LocalChange change) {
+        for (String id : change.services()) {
+            String denied = deniedServiceTokens.get(id);
+            LocalService service = local.service(id);
+            if (denied != null && service != null && !service.token().equals(denied)) {
+                return true;
+            }
+        }
+        for (String id : change.checks()) {
             String denied = deniedTokens.get(id);
             LocalCheck check = local.check(id);
             if (denied != null && check != null && !check.token().equals(denied)) {
@@ -83,10 +102,29 @@ final class CatalogWriter {
             if (ErrorCode.of(cause) == ErrorCode.STORE_FULL) {
                 return sendOnlyStatuses(checksOf(step)).then(done -> Reply.failed(cause));
             }
-            return AclDenial.of(cause) == null
-                    ? Reply.failed(cause)
+            if (AclDenial.of(cause) == null) {
+                return Reply.failed(cause);
+            }
+            recordDenial(step);
+            return step instanceof SyncStep.PushCheck(LocalCheck check) && check.isMaintenance()
+                    ? sendMaintenance(check)
                     : reportStatuses(checksOf(step)).then(done -> Reply.failed(cause));
         });
+    }
+
+    private synchronized void recordDenial(SyncStep step) {
+        if (step instanceof SyncStep.PushService(LocalService service, var _)) {
+            deniedServiceTokens.put(service.id(), service.token());
+        }
+        checksOf(step).forEach(check -> deniedTokens.put(check.id(), check.token()));
+    }
+
+    private Reply<Nothing> sendMaintenance(LocalCheck check) {
+        LocalService service = state.snapshot().service(check.check().serviceId());
+        return service == null
+                ? catalog.writeWithAgentToken(check.check()).map(done -> record(new SyncStep.PushCheck(check)))
+                : send(new SyncStep.PushCheck(
+                        new LocalCheck(check.check(), check.type(), service.token(), service.origin(), null)));
     }
 
     /** A full store rejects a larger definition, but accepts a new result for the stored one. */
@@ -136,7 +174,11 @@ final class CatalogWriter {
             case SyncStep.PushCheck(LocalCheck check) -> {
                 Requester requester = requesters.ofCheck(check.id());
                 // A caller that only reports a status must not lend its token to someone else's definition.
-                yield requester != null && (requester.token().equals(check.token()) || differsOnlyInResult(check))
+                yield requester != null
+                                && (requester
+                                                .token()
+                                                .equals(catalog.tokenOf(check).current())
+                                        || differsOnlyInResult(check))
                         ? requester
                         : null;
             }
@@ -145,7 +187,7 @@ final class CatalogWriter {
 
     private boolean differsOnlyInResult(LocalCheck check) {
         LocalCheck update = statusUpdate(check);
-        return update != null && CatalogComparison.checkExceptOutput(check.check(), update.check(), null);
+        return update != null && CatalogComparison.checkExceptOutput(check.check(), update.check());
     }
 
     private synchronized Nothing record(SyncStep step) {
@@ -161,9 +203,7 @@ final class CatalogWriter {
     }
 
     private Reply<Nothing> reportStatuses(List<LocalCheck> checks) {
-        synchronized (this) {
-            checks.forEach(check -> deniedTokens.put(check.id(), check.token()));
-        }
+
         Reply<Nothing> all = Reply.of(Nothing.INSTANCE);
         for (LocalCheck check : checks) {
             all = all.then(done -> reportStatus(check));
@@ -193,12 +233,19 @@ final class CatalogWriter {
         HealthCheck existing = stored.check(local.id());
         if (existing == null
                 || !existing.serviceId().equals(current.serviceId())
-                || !existing.serviceName().equals(current.serviceName())
+                || !storedServiceName(existing).equals(current.serviceName())
                 || existing.status().equals(current.status())) {
             return null;
         }
         return new LocalCheck(existing, local.type(), local.token(), local.origin(), null)
                 .with(current.status(), current.output(), null);
+    }
+
+    /** The catalog's check keeps the former name of a renamed service until the check is written again. */
+    @GuardedBy("this")
+    private String storedServiceName(HealthCheck check) {
+        NodeService service = stored.service(check.serviceId());
+        return service == null ? check.serviceName() : service.service();
     }
 
     private Reply<Nothing> withdraw(HealthCheck check) {

@@ -123,9 +123,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             if (service != null && service.central() == CentralStatus.PENDING) {
                 return;
             }
-            if (existing == null
-                    || !CatalogComparison.checkExceptOutput(
-                            check.check(), existing, service == null ? null : service.service())) {
+            if (existing == null || !CatalogComparison.checkExceptOutput(check.check(), existing)) {
                 differing.add(id);
             } else if (!check.check().output().equals(existing.output())) {
                 // The first output is sent at once. Without it, a check that starts critical would show no reason.
@@ -160,10 +158,11 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             return writes;
         }
 
+        /** Includes maintenance mode whoever enabled it, so that a drained instance never appears without it. */
         private List<LocalCheck> includedChecks(LocalService service) {
             List<LocalCheck> serviceChecks = new ArrayList<>();
             for (LocalCheck check : local.checksOf(service.id())) {
-                if (hasSameToken(check, service) && differing.remove(check.id())) {
+                if ((check.isMaintenance() || hasSameToken(check, service)) && differing.remove(check.id())) {
                     serviceChecks.add(check);
                 }
             }

@@ -104,7 +104,7 @@ class SidecarsTest {
     void exposedChecksRunThroughTheProxyUntilItIsRemoved() {
         state.listen(new ExposedPorts(state, SETTINGS.exposePorts()));
         List<Optional<LocalProxy>> seen = new ArrayList<>();
-        new LocalProxies(state).watch("a-sidecar-proxy", seen::add);
+        new LocalProxies(state, () -> "").watch("a-sidecar-proxy", seen::add);
         String definition = """
             {'Name':'a','Checks':[{'HTTP':'http://u:p@[::1]:81/up?x=1','Interval':'1s'},
              {'GRPC':'localhost:82/api','Interval':'1s'},{'TTL':'1m'}],

@@ -68,6 +68,7 @@ public final class AgentMesh {
     private final RuntimeConfig config;
     private final Supplier<RuntimeConfig> current;
     private final LocalState local;
+    private final Supplier<String> defaultToken;
     private final Router router;
     private final LocalPermissions permissions;
     private final MeshCertificates certificates;
@@ -82,6 +83,7 @@ public final class AgentMesh {
     public AgentMesh(
             Supplier<RuntimeConfig> current,
             LocalState local,
+            Supplier<String> defaultToken,
             Router router,
             LocalPermissions permissions,
             MeshCertificates certificates,
@@ -90,6 +92,7 @@ public final class AgentMesh {
         this.config = current.get();
         this.current = current;
         this.local = local;
+        this.defaultToken = defaultToken;
         this.router = router;
         this.permissions = permissions;
         this.certificates = certificates;
@@ -198,7 +201,7 @@ public final class AgentMesh {
     }
 
     private Environment environment(@Nullable ServerNode server) {
-        Registrations own = new LocalRegistrations(config.node().name(), new LocalProxies(local));
+        Registrations own = new LocalRegistrations(config.node().name(), new LocalProxies(local, defaultToken));
         return new Environment(
                 config.node().name(),
                 config.node().datacenter(),

@@ -57,7 +57,8 @@ public record CheckRegister(LocalApi api) implements Handler {
         requireValid(definition);
         try {
             require(permissions, definition);
-            return LocalApi.emptyAfter(api.registrar().registerCheck(definition, api.token(request), Origin.API));
+            return LocalApi.emptyAfter(
+                    api.registrar().registerCheck(definition, LocalApi.suppliedToken(request), Origin.API));
         } catch (UnknownServiceException cause) {
             throw new HttpError(404, String.valueOf(cause.getMessage()));
         } catch (DefinitionRejectedException cause) {

@@ -39,8 +39,9 @@ public record LocalApi(
         return done.map(nothing -> Response.empty());
     }
 
-    String token(Request request) {
-        return parameters.token(request);
+    /** Returns the token to store with a registration. It omits the agent's default token, which may be rotated. */
+    static String suppliedToken(Request request) {
+        return CommonParameters.suppliedToken(request.parameters(), request::header);
     }
 
     /** Runs an action with the permissions of the request's token. */
@@ -50,8 +51,8 @@ public record LocalApi(
 
     /** Like {@link #locally}, for changes that history attributes to the caller. */
     Reply<Response> writeLocally(Request request, Function<Permissions, Reply<Response>> action) {
-        Requester requester =
-                new Requester(token(request), parameters.caller(request).source());
+        Requester requester = new Requester(
+                parameters.token(request), parameters.caller(request).source());
         return locally(request, permissions -> state.requesters().callAs(requester, () -> action.apply(permissions)));
     }
 

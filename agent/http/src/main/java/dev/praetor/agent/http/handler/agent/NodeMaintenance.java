@@ -17,8 +17,8 @@ public record NodeMaintenance(LocalApi api) implements LocalHandler {
         MaintenanceParameters maintenance = MaintenanceParameters.of(request);
         return permissions -> {
             permissions.require(Resource.NODE, Access.WRITE, api.node().name());
-            return LocalApi.emptyAfter(
-                    api.registrar().nodeMaintenance(maintenance.enable(), maintenance.reason(), api.token(request)));
+            return LocalApi.emptyAfter(api.registrar()
+                    .nodeMaintenance(maintenance.enable(), maintenance.reason(), LocalApi.suppliedToken(request)));
         };
     }
 }

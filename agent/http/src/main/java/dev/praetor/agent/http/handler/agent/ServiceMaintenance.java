@@ -40,8 +40,8 @@ public record ServiceMaintenance(LocalApi api) implements Handler {
     private Reply<Response> setLocally(
             Request request, String id, MaintenanceParameters maintenance, Permissions permissions) {
         LocalWrites.requireServiceWrite(permissions, api.service(id).service().service());
-        Reply<Done> change =
-                api.registrar().serviceMaintenance(id, maintenance.enable(), maintenance.reason(), api.token(request));
+        Reply<Done> change = api.registrar()
+                .serviceMaintenance(id, maintenance.enable(), maintenance.reason(), LocalApi.suppliedToken(request));
         if (change == null) {
             throw LocalApi.unknownService(id);
         }
