@@ -231,6 +231,11 @@ public final class LocalComponents implements AutoCloseable {
         antiEntropy.onRemovalGossip();
     }
 
+    /** Corrects the catalog entries that a restored snapshot has brought back. */
+    public void onRestore() {
+        antiEntropy.onRestore();
+    }
+
     /** Retries denied updates after the agent's tokens changed, and passes the default token on to proxies. */
     public void tokensChanged() {
         centralConfig.retry();

@@ -42,7 +42,9 @@ final class LocalModule {
                         local.configure(agent.config.get(ServiceKeys.SERVICES), agent.config.get(ServiceKeys.CHECKS))));
         agent.lifecycle.onStart(Start.SYNC, () -> {
             agent.pools().lanEvents().add(new ServerArrivals(local::serverFound));
-            agent.pools().lanEvents().add(new RemovalListener(agent.node().name(), local::onRemovalGossip));
+            agent.pools()
+                    .lanEvents()
+                    .add(new RemovalListener(agent.node().name(), local::onRemovalGossip, local::onRestore));
             if (agent.pools().lan() instanceof HeartbeatPool heartbeats) {
                 local.followAdmission(heartbeats);
             }

@@ -18,5 +18,8 @@ public final class EventNames {
      */
     public static final String REMOVAL = "praetor:removal";
 
+    /** A snapshot was restored, so every agent's catalog entries may be outdated. The payload is the leader's name. */
+    public static final String RESTORE = "praetor:restore";
+
     private EventNames() {}
 }

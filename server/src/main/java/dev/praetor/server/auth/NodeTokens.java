@@ -4,10 +4,17 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.model.acl.ACLNodeIdentity;
 import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBuilder;
+import dev.praetor.model.acl.rule.Access;
+import dev.praetor.model.acl.rule.Authorizer;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.join.EnrolledNode;
+import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.protocol.auth.ContentHash;
+import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.join.JoinTables;
+import dev.praetor.state.table.Scope;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -46,6 +53,22 @@ public final class NodeTokens {
             }
         }
         return false;
+    }
+
+    /**
+     * Returns the permissions for reading a node's services and checks. An enrolled agent sees all those of its own node.
+     * Its token also serves DNS, and a rule that hides a service from DNS must not hide it from anti-entropy.
+     */
+    public static Permissions forReading(StateSnapshot state, NodeSpecificRequest request, Permissions caller) {
+        EnrolledNode node = request.peerName().isEmpty() ? JoinTables.node(state, request.node()) : null;
+        // A name that is not in the catalog could select another node by its ID.
+        boolean own = node != null
+                && node.id().equals(caller.accessorId())
+                && CatalogReads.node(state, Scope.LOCAL, node.name()) != null
+                && caller.allows(Resource.NODE, Access.WRITE, node.name());
+        return own
+                ? new Permissions(Authorizer.everything(), caller.accessorId(), caller.nonBlocking(), caller.token())
+                : caller;
     }
 
     private static boolean isRestored(StateSnapshot state, ACLToken token) {

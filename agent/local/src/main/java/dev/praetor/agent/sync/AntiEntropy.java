@@ -81,9 +81,6 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     /** Whether another round must follow. */
     @GuardedBy("this")
     private boolean rerun;
-    /** Whether the next read must go to the leader, because something was just removed there. */
-    @GuardedBy("this")
-    private boolean leaderReadNeeded;
 
     @GuardedBy("this")
     private LocalState.@Nullable Subscription subscription;
@@ -178,9 +175,15 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
     /** Immediately queries the leader for this node's removed services. Thread-safe. */
     public void onRemovalGossip() {
         synchronized (this) {
-            leaderReadNeeded = true;
+            backlog.requestLeaderRead();
         }
         requestFullSync();
+    }
+
+    /** Schedules a full sync against the leader, with jitter because all agents do so. */
+    public synchronized void onRestore() {
+        backlog.requestLeaderRead();
+        schedule.serverFound();
     }
 
     /** Pauses syncing, or resumes it with the work that was skipped. May be called before {@link #start}. */
@@ -263,8 +266,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
         boolean fromLeader = local.snapshot().services().values().stream()
                 .anyMatch(service -> service.service().enableTagOverride());
         synchronized (this) {
-            fromLeader |= leaderReadNeeded;
-            leaderReadNeeded = false;
+            fromLeader |= backlog.takeLeaderRead();
         }
         read(round, fromLeader);
     }

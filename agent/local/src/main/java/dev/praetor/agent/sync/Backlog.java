@@ -15,6 +15,7 @@ final class Backlog {
     private final Set<String> checks = new HashSet<>();
     private List<PendingReply<Done>> waiting = new ArrayList<>();
     private boolean all = true;
+    private boolean leaderRead;
 
     /**
      * One sync round.
@@ -36,6 +37,18 @@ final class Backlog {
 
     void requestFullSync() {
         all = true;
+    }
+
+    /** Sends the next read to the leader, because followers may not have applied a recent change yet. */
+    void requestLeaderRead() {
+        leaderRead = true;
+    }
+
+    /** Returns and clears the request for a read from the leader. */
+    boolean takeLeaderRead() {
+        boolean requested = leaderRead;
+        leaderRead = false;
+        return requested;
     }
 
     void await(PendingReply<Done> reply) {

@@ -7,12 +7,11 @@ import dev.praetor.protocol.event.EventNames;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Listens for gossip that one of this node's services was removed. Only the servers say which, so gossip alone cannot
- * remove anything.
- *
- * @param onRemoval runs on the pool's thread and must not block
+ * Listens for gossip that this node's catalog entries may be gone: a service was removed, or a snapshot was restored.
+ * Only the servers say what has changed, so gossip alone cannot remove anything. The callbacks run on the pool's thread
+ * and must not block.
  */
-public record RemovalListener(String node, Runnable onRemoval) implements PoolListener {
+public record RemovalListener(String node, Runnable onRemoval, Runnable onRestore) implements PoolListener {
 
     @Override
     public void member(MemberEvent event) {}
@@ -22,6 +21,8 @@ public record RemovalListener(String node, Runnable onRemoval) implements PoolLi
         if (event.name().equals(EventNames.REMOVAL)
                 && new String(event.payload(), StandardCharsets.UTF_8).equalsIgnoreCase(node)) {
             onRemoval.run();
+        } else if (event.name().equals(EventNames.RESTORE)) {
+            onRestore.run();
         }
     }
 }

@@ -47,7 +47,8 @@ class RemovedServicesTest {
             () -> 1);
     private final Registrar registrar = new Registrar(
             NODE, local, new FakeRunners(), DefinitionStore.NONE, antiEntropy, SidecarSettings.DEFAULTS, clock);
-    private final RemovalListener listener = new RemovalListener("n", antiEntropy::onRemovalGossip);
+    private final RemovalListener listener =
+            new RemovalListener("n", antiEntropy::onRemovalGossip, antiEntropy::onRestore);
 
     private void start() {
         antiEntropy.start(List.of(), registrar::deregisterService);

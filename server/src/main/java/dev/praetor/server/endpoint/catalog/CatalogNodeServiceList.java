@@ -13,6 +13,7 @@ import dev.praetor.model.request.NodeSpecificRequest;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.dispatch.ServiceMethod;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.endpoint.CentralReads;
@@ -44,7 +45,8 @@ public record CatalogNodeServiceList(Watches watches, Proposals proposals, Clock
                         new ListNodeServices(Scope.ofPeer(request.peerName()), request.node()),
                         new Matching(Filters.expression(request.options(), NodeServiceSelectors.ALL)),
                         IndexedNodeServiceList::new)
-                .withAclFilter(permissions, AclFilters.NODE_SERVICE_LIST);
+                .withAclFilter(
+                        NodeTokens.forReading(proposals.state(), request, permissions), AclFilters.NODE_SERVICE_LIST);
         Reply<RpcResponse<IndexedNodeServiceList>> services = watches.read(
                 CentralReads.mergeIf(request.mergeCentralConfig(), read, CentralMerge.NODE_SERVICES),
                 request.options());

@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Announces to all agents in the datacenter that this server is the new leader (wire-gossip.md row 9.3). */
+/**
+ * Announces to all agents in the datacenter that this server is the new leader (wire-gossip.md row 9.3), or that it has
+ * restored a snapshot. Both make the agents sync their services and checks.
+ */
 public final class NewLeaderEvent implements LeaderTask {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server");
@@ -23,8 +26,11 @@ public final class NewLeaderEvent implements LeaderTask {
 
     @Override
     public void start(long term) {
-        events.send(EventNames.NEW_LEADER, nodeName.getBytes(StandardCharsets.UTF_8))
-                .whenDone(NewLeaderEvent::log);
+        send(EventNames.NEW_LEADER);
+    }
+
+    private void send(String event) {
+        events.send(event, nodeName.getBytes(StandardCharsets.UTF_8)).whenDone(NewLeaderEvent::log);
     }
 
     private static void log(Outcome<Void> outcome) {
@@ -35,9 +41,12 @@ public final class NewLeaderEvent implements LeaderTask {
         }
     }
 
-    /** A restore does not change the leader. */
+    /** Consul's agents and those of earlier releases know only the event for a new leader. */
     @Override
-    public void restored(long term) {}
+    public void restored(long term) {
+        send(EventNames.RESTORE);
+        send(EventNames.NEW_LEADER);
+    }
 
     @Override
     public void stop() {}

@@ -17,7 +17,7 @@ public final class HealthModule implements ServerModule {
         registry.method(HealthMethods.SERVICE_NODES, new HealthServiceNodes(watches, sorter));
         registry.method(HealthMethods.ALL, new AllHealth(watches));
         registry.method(HealthMethods.SERVICE_CHECKS, new HealthServiceChecks(watches, sorter));
-        registry.method(HealthMethods.NODE_CHECKS, new HealthNodeChecks(watches));
+        registry.method(HealthMethods.NODE_CHECKS, new HealthNodeChecks(watches, context.proposals()));
         registry.method(HealthMethods.CHECKS_IN_STATE, new HealthChecksInState(watches, sorter));
     }
 }
