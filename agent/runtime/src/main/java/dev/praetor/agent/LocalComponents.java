@@ -15,9 +15,8 @@ import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.agent.LocalApi;
 import dev.praetor.agent.http.handler.agent.LocalStats;
+import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.CatalogPush;
-import dev.praetor.agent.local.CheckDefinitionFormat;
-import dev.praetor.agent.local.DefinitionRejectedException;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.ExposedPorts;
@@ -28,12 +27,13 @@ import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
+import dev.praetor.agent.local.PortRecorder;
 import dev.praetor.agent.local.Registrar;
 import dev.praetor.agent.local.SavedResult;
 import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.local.StoredDefinitions;
-import dev.praetor.agent.local.UnknownServiceException;
 import dev.praetor.agent.sync.AntiEntropy;
+import dev.praetor.agent.sync.CatalogPorts;
 import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
@@ -62,6 +62,7 @@ public final class LocalComponents implements AutoCloseable {
     private final AntiEntropy antiEntropy;
     private final CentralConfigWatches centralConfig;
     private final Registrar registrar;
+    private final CatalogPorts catalogPorts;
     private final CriticalServiceReaper criticalServices;
     private final Timers timers;
     private final Clock clock;
@@ -122,33 +123,38 @@ public final class LocalComponents implements AutoCloseable {
         CatalogPush push = () -> centralConfig.settled().then(_ -> pushOnceAdmitted());
         registrar = new Registrar(node, state, checks, store, push, sidecarSettings, clock);
         state.listen(new ExposedPorts(state, sidecarSettings.exposePorts()));
+        state.listen(new PortRecorder(state, store));
+        catalogPorts = new CatalogPorts(node, router, tokens, clock, timers);
         criticalServices = new CriticalServiceReaper(checkSettings, state, registrar, timers, clock);
     }
 
+    /** The persisted and the configured definitions, from which the agent starts. */
+    public record Definitions(
+            StoredDefinitions stored, List<ServiceDefinition> services, List<CheckDefinition> checks) {
+
+        boolean hasProxies() {
+            return services.stream()
+                            .anyMatch(each ->
+                                    each.sidecar() != null || !each.kind().isEmpty())
+                    || stored.services().stream()
+                            .anyMatch(each -> !each.service().kind().isEmpty());
+        }
+    }
+
     /**
-     * Registers the definitions from the configuration. Call before {@link #start}.
+     * Reads and validates the definitions for {@link #start}, so that an error stops the agent before it joins the cluster.
+     * Blocks on file reads.
      *
      * @param services in config file format, like {@code checks}
      * @throws ConfiguredDefinitionException if a definition is invalid
      */
-    public void configure(List<? extends Map<String, ?>> services, List<? extends Map<String, ?>> checks) {
-        List<ServiceDefinition> definitions =
-                services.stream().map(ConfiguredDefinitions::service).toList();
-        boolean hasSidecars = definitions.stream().anyMatch(definition -> definition.sidecar() != null);
-        ignore(registrar.configure(definitions, hasSidecars ? store.load().services() : List.of()));
-        checks.forEach(tree -> configureCheck(ConfiguredDefinitions.check(tree)));
-    }
-
-    private void configureCheck(CheckDefinition check) {
-        try {
-            if (check.effectiveId().isEmpty() && check.serviceId().isEmpty()) {
-                throw new DefinitionRejectedException("CheckID missing");
-            }
-            ignore(registrar.registerCheck(check, check.token(), Origin.CONFIG));
-        } catch (DefinitionRejectedException | UnknownServiceException cause) {
-            throw new ConfiguredDefinitionException("Failed to register check '" + check.name() + "': "
-                    + cause.getMessage() + " " + CheckDefinitionFormat.of(check));
-        }
+    public Definitions load(List<? extends Map<String, ?>> services, List<? extends Map<String, ?>> checks) {
+        Definitions loaded = new Definitions(
+                store.load(),
+                services.stream().map(ConfiguredDefinitions::service).toList(),
+                checks.stream().map(ConfiguredDefinitions::check).toList());
+        registrar.validate(loaded.stored(), loaded.services(), loaded.checks());
+        return loaded;
     }
 
     /**
@@ -253,10 +259,7 @@ public final class LocalComponents implements AutoCloseable {
         checks.discardOutput(discard);
     }
 
-    /**
-     * Ignores a reply. Configured definitions are neither persisted nor synced before startup, so there is nothing to
-     * wait for.
-     */
+    /** Lets a change be saved and synced in the background. */
     private static void ignore(@Nullable Reply<Done> reply) {
         if (reply != null) {
             reply.whenDone(outcome -> {});
@@ -272,10 +275,17 @@ public final class LocalComponents implements AutoCloseable {
         return new LocalStats(state, checks);
     }
 
-    /** Restores persisted definitions and check results, and starts anti-entropy. Blocks on file reads. */
-    public void start(List<SavedResult> results) {
-        StoredDefinitions stored = store.load();
-        registrar.restore(stored, results, clock.wallMillis() / 1000);
+    /**
+     * Registers the definitions and starts anti-entropy. May block on a catalog read.
+     *
+     * @param results the check results of a planned restart, during which the catalog has kept this node's entries
+     */
+    public void start(Definitions definitions, List<SavedResult> results) {
+        StoredDefinitions stored = definitions.stored();
+        if (stored.ports().equals(AssignedPorts.NONE) && !results.isEmpty() && definitions.hasProxies()) {
+            stored = stored.withPorts(catalogPorts.read());
+        }
+        registrar.start(stored, definitions.services(), definitions.checks(), results, clock.wallMillis() / 1000);
         antiEntropy.start(stored.sentTags(), registrar::deregisterService);
         centralConfig.start();
         criticalServices.start();

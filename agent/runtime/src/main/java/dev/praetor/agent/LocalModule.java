@@ -24,6 +24,8 @@ import dev.praetor.base.time.TestSpeedup;
 import dev.praetor.check.CheckSettings;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Runs the node's services and checks, and syncs them and the node's coordinate to the catalog. */
 final class LocalModule {
@@ -36,10 +38,11 @@ final class LocalModule {
         ClusterApi cluster = AgentlessApiModule.install(agent, http.api());
         agent.localApi.complete(local.api(cluster, http.guard()));
         AgentRoutes.registerLocal(agent.routes, agent.localApi.created());
+        AtomicReference<LocalComponents.Definitions> loaded = new AtomicReference<>();
         agent.lifecycle.onStart(
                 Start.DEFINITIONS,
-                () -> define(() ->
-                        local.configure(agent.config.get(ServiceKeys.SERVICES), agent.config.get(ServiceKeys.CHECKS))));
+                () -> define(() -> loaded.set(
+                        local.load(agent.config.get(ServiceKeys.SERVICES), agent.config.get(ServiceKeys.CHECKS)))));
         agent.lifecycle.onStart(Start.SYNC, () -> {
             agent.pools().lanEvents().add(new ServerArrivals(local::serverFound));
             agent.pools()
@@ -48,7 +51,7 @@ final class LocalModule {
             if (agent.pools().lan() instanceof HeartbeatPool heartbeats) {
                 local.followAdmission(heartbeats);
             }
-            local.start(PlannedRestart.resume(agent));
+            local.start(Objects.requireNonNull(loaded.getAndSet(null)), PlannedRestart.resume(agent));
         });
         agent.lifecycle.commitReloadWith(changed -> {
             ScriptPermission scripts = new ScriptPermission(

@@ -110,7 +110,7 @@ class AgentEndpointsTest {
                 (message, cause) -> {});
         cache = new AgentCache(new MarkedReads(server.router()), Clock.SYSTEM, timers, random, 100);
         local = newComponents(DefinitionStore.NONE);
-        local.start(List.of());
+        local.start(local.load(List.of(), List.of()), List.of());
         Api api = new Api(server.router(), cache, settings, "dc1", "n", () -> "");
         Routes routes = new Routes();
         ServerEndpoints.register(routes, api, guard, new EventStreams(api, timers, blocking), _ -> "n");

@@ -42,7 +42,7 @@ final class CheckResultWriter {
         String output = discardOutput ? "" : result.output();
         state.update(snapshot -> {
             LocalCheck current = snapshot.check(origin.id());
-            if (current == null || !isSameRegistration(current, origin)) {
+            if (current == null || !current.isSameRegistration(origin)) {
                 return snapshot;
             }
             Long criticalSince = criticalSince(current, result.status());
@@ -64,7 +64,7 @@ final class CheckResultWriter {
                 .log("Check is not allowed to run");
         state.update(snapshot -> {
             LocalCheck current = snapshot.check(origin.id());
-            return current == null || !isSameRegistration(current, origin)
+            return current == null || !current.isSameRegistration(origin)
                     ? snapshot
                     : snapshot.with(current.with(HealthCheck.CRITICAL, reason, null));
         });
@@ -76,10 +76,5 @@ final class CheckResultWriter {
         }
         Long since = current.criticalSinceNanos();
         return since == null ? Long.valueOf(clock.nanoTime()) : since;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // Identity distinguishes registrations with equal definitions.
-    private static boolean isSameRegistration(LocalCheck current, LocalCheck origin) {
-        return current.type() == origin.type();
     }
 }

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the exposed ports of checks up to date. A check has a port while a local proxy with {@code Expose.Checks}
- * serves its service. Thread-safe; the lock is not held while the state is updated.
+ * serves its service. That setting may come from central configuration, so a check keeps its port until the agent has
+ * read that, as after a start. Thread-safe; the lock is not held while the state is updated.
  */
 public final class ExposedPorts implements LocalState.Listener {
 
@@ -23,7 +24,7 @@ public final class ExposedPorts implements LocalState.Listener {
     private final LocalState state;
     private final PortRange range;
 
-    /** The service IDs whose checks are exposed, by proxy ID. */
+    /** The service IDs whose checks are or may be exposed, by proxy ID. */
     @GuardedBy("this")
     private final Map<String, String> exposedByProxy = new HashMap<>();
 
@@ -44,8 +45,8 @@ public final class ExposedPorts implements LocalState.Listener {
         Set<String> affected = new TreeSet<>();
         for (String id : change.services()) {
             LocalService proxy = snapshot.service(id);
-            boolean isProxy = proxy != null && !proxy.service().kind().isEmpty();
-            String exposed = isProxy ? ExposedCheck.exposedService(proxy) : "";
+
+            String exposed = proxy == null ? "" : possiblyExposed(proxy);
             String before = exposed.isEmpty() ? exposedByProxy.remove(id) : exposedByProxy.put(id, exposed);
             affected.add(exposed);
             affected.add(before == null ? "" : before);
@@ -62,6 +63,19 @@ public final class ExposedPorts implements LocalState.Listener {
         return affected;
     }
 
+    /** Returns the ID of the service whose checks a proxy exposes or may turn out to expose, or an empty string. */
+    private static String possiblyExposed(LocalService proxy) {
+        return proxy.central().isComplete()
+                ? ExposedCheck.exposedService(proxy)
+                : proxy.service().proxy().destinationServiceId();
+    }
+
+    private static boolean mayBeExposed(LocalSnapshot snapshot, String serviceId) {
+        return !serviceId.isEmpty()
+                && snapshot.services().values().stream()
+                        .anyMatch(proxy -> possiblyExposed(proxy).equals(serviceId));
+    }
+
     private LocalSnapshot update(LocalSnapshot snapshot, String serviceId) {
         boolean exposed = ExposedCheck.proxyOf(snapshot, serviceId) != null;
         LocalSnapshot next = snapshot;
@@ -72,7 +86,7 @@ public final class ExposedPorts implements LocalState.Listener {
         for (LocalCheck check : checks) {
             boolean needsPort = exposed && ExposedCheck.path(check) != null;
             boolean hasPort = check.check().exposedPort() != 0;
-            if (hasPort && !needsPort) {
+            if (hasPort && !needsPort && (exposed || !mayBeExposed(snapshot, serviceId))) {
                 next = next.with(check.exposedAt(0));
             } else if (needsPort && !hasPort) {
                 next = expose(next, check);

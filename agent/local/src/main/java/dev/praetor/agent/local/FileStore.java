@@ -1,6 +1,6 @@
 package dev.praetor.agent.local;
 
-import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.wire.Codec;
 import dev.praetor.model.wire.JsonException;
@@ -10,6 +10,7 @@ import dev.praetor.model.wire.JsonWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores definitions in the data directory, one file each, named by the SHA-256 of the ID: {@code services/},
  * {@code checks/} and {@code checks/state/} (config.md 8.3). The format is Consul's, so Praetor can take over a Consul
- * agent's data directory. {@code services/tags/} is specific to Praetor, and Consul ignores it. A single virtual thread
- * performs all writes in order.
+ * agent's data directory. {@code services/tags/} and {@code assigned-ports.json} are specific to Praetor, and Consul
+ * ignores them. A single virtual thread performs all writes in order.
  */
 public final class FileStore implements DefinitionStore, AutoCloseable {
 
@@ -37,6 +39,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
     private final Path checks;
     private final Path states;
     private final Path sentTags;
+    private final Path ports;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("definitions").factory());
 
@@ -45,20 +48,22 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         checks = dataDirectory.resolve("checks");
         states = checks.resolve("state");
         sentTags = services.resolve("tags");
+        ports = dataDirectory.resolve("assigned-ports.json");
     }
 
     @Override
     public Reply<Done> write(List<StoreChange> changes) {
-        PendingReply<Done> reply = new PendingReply<>();
-        writer.execute(() -> {
-            UncheckedIOException failure = apply(changes);
-            if (failure == null) {
-                reply.succeed(Done.DONE);
-            } else {
-                reply.fail(failure);
-            }
-        });
-        return reply;
+        try {
+            return Reply.by(writer, () -> {
+                UncheckedIOException failure = apply(changes);
+                if (failure != null) {
+                    throw failure;
+                }
+                return Done.DONE;
+            });
+        } catch (RejectedExecutionException closed) {
+            return Reply.failed(closed);
+        }
     }
 
     private @Nullable UncheckedIOException apply(List<StoreChange> changes) {
@@ -82,15 +87,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                 put(services, service.id(), PersistedService.of(service), PersistedServiceCodec.INSTANCE);
             case StoreChange.DropService(String id) -> drop(services, id);
             case StoreChange.PutCheck(LocalCheck check) ->
-                put(
-                        checks,
-                        check.id(),
-                        new PersistedCheck(
-                                check.check(),
-                                check.type(),
-                                check.token(),
-                                check.origin().persistedName()),
-                        PersistedCheckCodec.INSTANCE);
+                put(checks, check.id(), PersistedCheck.of(check), PersistedCheckCodec.INSTANCE);
             case StoreChange.DropCheck(String id) -> {
                 drop(checks, id);
                 drop(states, id);
@@ -100,6 +97,8 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
             case StoreChange.PutSentTags(SentTags tags) ->
                 put(sentTags, tags.serviceId(), tags, SentTagsCodec.INSTANCE);
             case StoreChange.DropSentTags(String serviceId) -> drop(sentTags, serviceId);
+            case StoreChange.PutPorts(AssignedPorts assigned) ->
+                PrivateFiles.write(ports, JsonWriter.encode(assigned, AssignedPortsCodec.INSTANCE));
         }
     }
 
@@ -108,7 +107,7 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
     }
 
     private static void drop(Path directory, String id) throws IOException {
-        Files.deleteIfExists(directory.resolve(PrivateFiles.nameOf(id)));
+        DurableFile.delete(directory.resolve(PrivateFiles.nameOf(id)));
     }
 
     @Override
@@ -116,19 +115,28 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         List<LocalService> loadedServices = new ArrayList<>();
         read(services, PersistedServiceCodec.INSTANCE, "service", file -> loadedServices.add(file.toLocal()));
         List<LocalCheck> loadedChecks = new ArrayList<>();
-        read(
-                checks,
-                PersistedCheckCodec.INSTANCE,
-                "check",
-                file -> loadedChecks.add(
-                        new LocalCheck(file.check(), file.type(), file.token(), Origin.of(file.source()), null)));
+        read(checks, PersistedCheckCodec.INSTANCE, "check", file -> loadedChecks.add(file.toLocal()));
         List<CheckState> loadedStates = new ArrayList<>();
         read(states, CheckStateCodec.INSTANCE, "check state", loadedStates::add);
         List<SentTags> loadedTags = new ArrayList<>();
         read(sentTags, SentTagsCodec.INSTANCE, "service tags", loadedTags::add);
         Map<String, Long> registered = new HashMap<>();
         loadedServices.forEach(service -> registered.put(service.id(), writtenMillis(service.id())));
-        return new StoredDefinitions(loadedServices, loadedChecks, loadedStates, loadedTags, registered);
+        return new StoredDefinitions(loadedServices, loadedChecks, loadedStates, loadedTags, registered, loadPorts());
+    }
+
+    private AssignedPorts loadPorts() {
+        try {
+            return JsonReader.decode(Files.readAllBytes(ports), AssignedPortsCodec.INSTANCE, JsonMode.LENIENT);
+        } catch (NoSuchFileException absent) {
+            return AssignedPorts.NONE;
+        } catch (IOException | JsonException cause) {
+            log.atWarn()
+                    .addKeyValue("file", ports)
+                    .addKeyValue("error", cause.getMessage())
+                    .log("failed to read the assigned ports; sidecars and exposed checks may get other ports");
+            return AssignedPorts.NONE;
+        }
     }
 
     /** Returns the modification time of a service's file, which is rewritten on every registration. */

@@ -35,6 +35,12 @@ public record LocalCheck(
         return new LocalCheck(updated, type, token, origin, criticalSince);
     }
 
+    /** Returns whether two versions of a check come from the same registration, and so share a runner. */
+    @SuppressWarnings("ReferenceEquality") // Identity distinguishes registrations with equal definitions.
+    public boolean isSameRegistration(LocalCheck other) {
+        return type == other.type;
+    }
+
     /** Returns whether this check represents maintenance mode, and so never runs. */
     public boolean isMaintenance() {
         return check.type().equals(CheckKind.MAINTENANCE.apiName());

@@ -99,6 +99,20 @@ public final class LocalSnapshot {
                 : this;
     }
 
+    LocalSnapshot withoutServiceAndChecks(String id) {
+        LocalSnapshot next = withoutService(id);
+        for (LocalCheck check : checksOf(id)) {
+            next = next.withoutCheck(check.id());
+        }
+        return next;
+    }
+
+    /** Returns whether a check belongs to a service that is not registered. */
+    boolean lacksServiceOf(LocalCheck check) {
+        String id = check.check().serviceId();
+        return !id.isEmpty() && service(id) == null;
+    }
+
     public LocalSnapshot with(LocalCheck given) {
         String service = given.check().serviceId();
         LocalService owner = service(service);

@@ -1,10 +1,12 @@
 package dev.praetor.agent.local;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.task.Tasks;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -32,6 +34,14 @@ public final class LocalState {
     private final HeapPool memory = HeapPool.of(HeapShare.LOCAL_STATE);
     private volatile LocalSnapshot snapshot = LocalSnapshot.EMPTY;
 
+    @GuardedBy("this")
+    private final UnsavedRegistrations unsaved = new UnsavedRegistrations();
+
+    /** Returns the state that the catalog may see, which omits {@link UnsavedRegistrations}. */
+    public synchronized LocalSnapshot saved() {
+        return unsaved.without(snapshot);
+    }
+
     public LocalSnapshot snapshot() {
         return snapshot;
     }
@@ -46,11 +56,16 @@ public final class LocalState {
     }
 
     /** Applies an update atomically. Returns false if the function returned the same snapshot. */
-    @SuppressWarnings("ReferenceEquality") // the same instance means that nothing changed
     public boolean update(UnaryOperator<LocalSnapshot> change) {
+        return edit((current, _) -> change.apply(current));
+    }
+
+    /** Like {@link #update}, for an update of definitions, which must keep the unsaved registrations consistent. */
+    @SuppressWarnings("ReferenceEquality") // the same instance means that nothing changed
+    boolean edit(BiFunction<LocalSnapshot, UnsavedRegistrations, LocalSnapshot> change) {
         LocalChange applied;
         synchronized (this) {
-            LocalSnapshot next = change.apply(snapshot);
+            LocalSnapshot next = change.apply(snapshot, unsaved);
             if (next == snapshot) {
                 return false;
             }

@@ -25,7 +25,7 @@ public record PersistedService(
         NodeService restored = NodeServiceBuilder.from(service)
                 .locallyRegisteredAsSidecar(locallyRegisteredAsSidecar)
                 .build();
-        return new LocalService(restored, token, Origin.of(source));
+        return new LocalService(restored, token, Origin.API);
     }
 
     /** Omits the token. */

@@ -3,22 +3,22 @@ package dev.praetor.agent.local;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.definition.ConfiguredDefinitionException;
 import dev.praetor.agent.definition.ServiceDefinition;
-import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.reply.Outcome;
+import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.check.CheckDefinition;
-import dev.praetor.check.CheckKind;
 import dev.praetor.check.CheckRules;
-import dev.praetor.check.CheckType;
 import dev.praetor.check.CheckTypeCodec;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.NodeService;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.ToIntFunction;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +27,11 @@ import org.jspecify.annotations.Nullable;
  * {@link CheckRules}).
  *
  * <p>Thread-safe. This object's lock serializes registrations. It is held while updating the local state and starting
- * checks, but not while writing to disk or to the catalog. Replies complete after both writes. A failed disk write
- * fails the reply; a failed catalog push does not, because it is retried.
+ * checks, but not while writing to disk or to the catalog. Replies complete after both writes. A failed catalog push
+ * does not fail the reply, because it is retried.
+ *
+ * <p>A registration that cannot be saved is {@linkplain UnsavedRegistrations undone}. Deregistrations and maintenance
+ * mode take effect anyway, because a machine with a bad disk is the one that must be drained.
  */
 public final class Registrar {
 
@@ -38,6 +41,7 @@ public final class Registrar {
     private final DefinitionStore store;
     private final CatalogPush push;
     private final SidecarSettings sidecars;
+    private final DefinitionConverter converter;
 
     @GuardedBy("this")
     private final RegistrationTimes times;
@@ -56,6 +60,7 @@ public final class Registrar {
         this.store = store;
         this.push = push;
         this.sidecars = sidecars;
+        this.converter = new DefinitionConverter(node.name(), runners, sidecars);
         this.times = new RegistrationTimes(clock);
     }
 
@@ -66,88 +71,19 @@ public final class Registrar {
      * @param replaceExistingChecks whether to remove the service's checks that are not in the definition
      * @throws DefinitionRejectedException if this agent cannot run one of the checks or has no room or sidecar port
      */
-    public Reply<Done> registerService(
+    public synchronized Reply<Done> registerService(
             ServiceDefinition definition, String token, Origin origin, boolean replaceExistingChecks) {
-        List<StoreChange> changes = new ArrayList<>();
-        synchronized (this) {
-            List<Registration> registrations = convert(
-                    definition, token, origin, id -> ports(List.of(definition)).assign(id));
-            if (origin == Origin.API) {
-                LocalQuota.PROCESS.requireRoom(state.snapshot(), registrations);
-            }
-            registrations.forEach(registration -> add(registration, replaceExistingChecks, changes));
+        List<Registration> registrations = converter.service(state.snapshot(), definition, token, origin);
+        if (origin == Origin.API) {
+            LocalQuota.PROCESS.requireRoom(state.snapshot(), registrations);
         }
-        return finish(changes);
-    }
-
-    /**
-     * Registers the configured services at startup.
-     *
-     * @param persisted the services that will be restored later, whose ports sidecars must not get
-     * @throws ConfiguredDefinitionException if a definition is invalid
-     */
-    public Reply<Done> configure(List<ServiceDefinition> services, List<LocalService> persisted) {
-        List<StoreChange> changes = new ArrayList<>();
-        synchronized (this) {
-            SidecarPorts ports = new SidecarPorts(sidecars.sidecarPorts())
-                    .reserveExisting(persisted)
-                    .reserveDefined(services);
-            convertConfigured(services, ports, "").forEach(registration -> add(registration, false, changes));
-        }
-        return finish(changes);
-    }
-
-    private SidecarPorts ports(List<ServiceDefinition> definitions) {
-        return new SidecarPorts(sidecars.sidecarPorts())
-                .reserveExisting(state.snapshot().services().values())
-                .reserveDefined(definitions);
-    }
-
-    /** Converts a definition, and rejects it if this agent cannot run a check of the service or of its sidecar. */
-    private List<Registration> convert(
-            ServiceDefinition definition, String token, Origin origin, ToIntFunction<String> ports) {
-        List<Registration> registrations = Registration.of(node.name(), definition, token, origin, sidecars, ports);
-        for (Registration registration : registrations) {
-            registration.checks().forEach(check -> reject(runners.rejection(check.type(), origin)));
-        }
-        return registrations;
-    }
-
-    private List<Registration> convertConfigured(
-            List<ServiceDefinition> services, SidecarPorts ports, String errorPrefix) {
-        List<Registration> registrations = new ArrayList<>();
-        for (ServiceDefinition service : services) {
-            try {
-                reject(service.name().isEmpty() ? "Service name missing" : null);
-                registrations.addAll(convert(service, service.token(), Origin.CONFIG, ports::assign));
-            } catch (DefinitionRejectedException cause) {
-                throw new ConfiguredDefinitionException(errorPrefix + "Failed to register service "
-                        + GoQuote.quote(service.name()) + ": " + cause.getMessage());
-            }
-        }
-        return registrations;
-    }
-
-    @GuardedBy("this")
-    private void add(Registration registration, boolean replaceExistingChecks, List<StoreChange> changes) {
-        LocalService local = registration.service();
-        List<LocalCheck> checks = registration.checks();
-        List<String> removedChecks =
-                replaceExistingChecks ? idsNotIn(checks, state.snapshot().checksOf(local.id())) : List.of();
-        state.update(snapshot -> {
-            LocalSnapshot next = snapshot.with(local.replacing(snapshot.service(local.id())));
-            for (String id : removedChecks) {
-                next = next.withoutCheck(id);
-            }
-            for (LocalCheck check : checks) {
-                next = withPreviousResult(next, check);
+        return register(snapshot -> {
+            LocalSnapshot next = snapshot;
+            for (Registration registration : registrations) {
+                next = registration.addTo(next, replaceExistingChecks);
             }
             return next;
         });
-        times.registered(local.id());
-        put(local, changes);
-        removedChecks.forEach(id -> stop(id, changes));
-        checks.forEach(check -> start(check.id(), changes));
     }
 
     /**
@@ -156,41 +92,17 @@ public final class Registrar {
      * @throws UnknownServiceException if its service is not registered
      * @throws DefinitionRejectedException if this agent cannot run it
      */
-    public Reply<Done> registerCheck(CheckDefinition definition, String token, Origin origin) {
-        CheckType type = definition.type();
-        List<StoreChange> changes = new ArrayList<>();
-        synchronized (this) {
-            LocalSnapshot before = state.snapshot();
-            NodeService service = null;
-            if (!definition.serviceId().isEmpty()) {
-                LocalService local = before.service(definition.serviceId());
-                if (local == null) {
-                    throw new UnknownServiceException(definition.serviceId());
-                }
-                service = local.service();
-            }
-            reject(runners.rejection(type, origin));
-            HealthCheck check = Conversions.check(node.name(), definition, service, origin);
-            LocalCheck local = new LocalCheck(check, type, token, origin, null);
-            if (origin == Origin.API) {
-                LocalQuota.PROCESS.requireRoom(before, local);
-            }
-            state.update(snapshot -> withPreviousResult(snapshot, local));
-            start(local.id(), changes);
+    public synchronized Reply<Done> registerCheck(CheckDefinition definition, String token, Origin origin) {
+        LocalCheck check = converter.check(state.snapshot(), definition, token, origin);
+        if (origin == Origin.API) {
+            LocalQuota.PROCESS.requireRoom(state.snapshot(), check);
         }
-        return finish(changes);
+        return register(snapshot -> snapshot.with(check.replacing(snapshot.check(check.id()))));
     }
 
     /** Removes a service with its checks and its sidecar; {@code null} when there is none with that ID. */
-    public @Nullable Reply<Done> deregisterService(String id) {
-        List<StoreChange> changes = new ArrayList<>();
-        synchronized (this) {
-            if (state.snapshot().service(id) == null) {
-                return null;
-            }
-            removeWithSidecar(id, changes);
-        }
-        return finish(changes);
+    public synchronized @Nullable Reply<Done> deregisterService(String id) {
+        return state.snapshot().service(id) == null ? null : deregister(snapshot -> withoutService(snapshot, id));
     }
 
     /**
@@ -199,54 +111,25 @@ public final class Registrar {
      *
      * @param removedNanos the time of the removal, on this agent's monotonic clock
      */
-    public Reply<Done> deregisterService(String id, long removedNanos) {
-        List<StoreChange> changes = new ArrayList<>();
-        synchronized (this) {
-            if (times.isAfter(id, removedNanos)) {
-                return Reply.of(Done.DONE);
-            }
-            removeWithSidecar(id, changes);
+    public synchronized Reply<Done> deregisterService(String id, long removedNanos) {
+        if (times.isAfter(id, removedNanos)) {
+            return Reply.of(Done.DONE);
         }
-        return finish(changes);
+        Reply<Done> removal = deregisterService(id);
+        return removal == null ? pushAfter(store.write(List.of(new StoreChange.DropService(id)))) : removal;
     }
 
-    @GuardedBy("this")
-    private void removeWithSidecar(String id, List<StoreChange> changes) {
-        remove(id, changes);
-        LocalService sidecar = state.snapshot().service(Sidecars.id(id));
-        if (sidecar != null && sidecar.service().locallyRegisteredAsSidecar()) {
-            remove(sidecar.id(), changes);
-        }
-    }
-
-    @GuardedBy("this")
-    private void remove(String serviceId, List<StoreChange> changes) {
-        List<String> checks = state.snapshot().checksOf(serviceId).stream()
-                .map(LocalCheck::id)
-                .toList();
-        state.update(snapshot -> {
-            LocalSnapshot next = snapshot.withoutService(serviceId);
-            for (String check : checks) {
-                next = next.withoutCheck(check);
-            }
-            return next;
-        });
-        times.removed(serviceId);
-        changes.add(new StoreChange.DropService(serviceId));
-        checks.forEach(check -> stop(check, changes));
+    private static LocalSnapshot withoutService(LocalSnapshot snapshot, String id) {
+        LocalSnapshot next = snapshot.withoutServiceAndChecks(id);
+        LocalService sidecar = next.service(Sidecars.id(id));
+        return sidecar != null && sidecar.service().locallyRegisteredAsSidecar()
+                ? next.withoutServiceAndChecks(sidecar.id())
+                : next;
     }
 
     /** Removes a check; {@code null} when there is none with that ID. */
-    public @Nullable Reply<Done> deregisterCheck(String id) {
-        List<StoreChange> changes = new ArrayList<>();
-        synchronized (this) {
-            if (state.snapshot().check(id) == null) {
-                return null;
-            }
-            state.update(snapshot -> snapshot.withoutCheck(id));
-            stop(id, changes);
-        }
-        return finish(changes);
+    public synchronized @Nullable Reply<Done> deregisterCheck(String id) {
+        return state.snapshot().check(id) == null ? null : deregister(snapshot -> snapshot.withoutCheck(id));
     }
 
     /** Updates a TTL check. Returns {@code null} if there is no such TTL check. */
@@ -265,7 +148,8 @@ public final class Registrar {
     }
 
     /** Enables or disables service maintenance mode. Returns {@code null} if there is no such service. */
-    public @Nullable Reply<Done> serviceMaintenance(String serviceId, boolean enable, String reason, String token) {
+    public synchronized @Nullable Reply<Done> serviceMaintenance(
+            String serviceId, boolean enable, String reason, String token) {
         LocalService service = state.snapshot().service(serviceId);
         if (service == null) {
             return null;
@@ -273,28 +157,18 @@ public final class Registrar {
         return maintenance(Maintenance.ofService(node.name(), service.service(), reason), enable, token);
     }
 
-    private Reply<Done> maintenance(HealthCheck check, boolean enable, String token) {
-        List<StoreChange> changes = new ArrayList<>();
-        synchronized (this) {
-            // Another service may have registered an ordinary check under this ID. That must not block maintenance.
-            LocalCheck existing = state.snapshot().check(check.checkId());
-            boolean enabled = existing != null && existing.check().serviceId().equals(check.serviceId());
-            if (enable == enabled) {
-                return Reply.of(Done.DONE);
-            }
-            if (enable) {
-                LocalCheck local = new LocalCheck(check, CheckTypeCodec.ZERO, token, Origin.API, null);
-                if (existing != null) {
-                    stop(existing.id(), changes);
-                }
-                state.update(snapshot -> snapshot.with(local));
-                changes.add(new StoreChange.PutCheck(local));
-            } else {
-                state.update(snapshot -> snapshot.withoutCheck(check.checkId()));
-                changes.add(new StoreChange.DropCheck(check.checkId()));
-            }
+    private synchronized Reply<Done> maintenance(HealthCheck check, boolean enable, String token) {
+        // Another service may have registered an ordinary check under this ID. That must not block maintenance.
+        LocalCheck existing = state.snapshot().check(check.checkId());
+        boolean enabled = existing != null && existing.check().serviceId().equals(check.serviceId());
+        if (enable == enabled) {
+            return Reply.of(Done.DONE);
         }
-        return finish(changes);
+        Reply<Done> saved = commit(snapshot -> enable
+                ? snapshot.with(new LocalCheck(check, CheckTypeCodec.ZERO, token, Origin.API, null))
+                : snapshot.withoutCheck(check.checkId()));
+        // The store has logged the error. As in Consul, the call succeeds, so that a script can go on draining.
+        return pushAfter(saved.otherwise(_ -> Reply.of(Done.DONE)));
     }
 
     /**
@@ -302,73 +176,40 @@ public final class Registrar {
      *
      * @throws ConfiguredDefinitionException if a definition is invalid, in which case nothing has changed
      */
-    public Reply<Done> reconfigure(List<ServiceDefinition> services, List<CheckDefinition> checks) {
-        List<StoreChange> changes = new ArrayList<>();
-        synchronized (this) {
-            List<Registration> registrations =
-                    convertConfigured(services, ports(services), "Failed reloading services: ");
-            rejectChecks(registrations, checks);
-            LocalSnapshot before = state.snapshot();
-            List<Reconfiguration> computed = new ArrayList<>();
-            state.update(snapshot -> {
-                Reconfiguration change = Reconfiguration.of(node.name(), snapshot, registrations, checks);
-                computed.add(change);
-                return change.next();
-            });
-            Reconfiguration change = computed.getLast();
-            recordTimes(before, change.next());
-            change.stopped().forEach(runners::stop);
-            change.changed().forEach(runners::start);
-            changes.addAll(change.stored());
-        }
-        return finish(changes);
+    public synchronized Reply<Done> reconfigure(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+        return pushAfter(commit(snapshot -> converter.configuration(snapshot, null, services, checks)));
     }
 
-    @SuppressWarnings("ReferenceEquality") // a service that did not change stays the same object
-    @GuardedBy("this")
-    private void recordTimes(LocalSnapshot before, LocalSnapshot next) {
-        for (String id : before.services().keySet()) {
-            if (next.service(id) == null) {
-                times.removed(id);
-            }
-        }
-        for (LocalService service : next.services().values()) {
-            if (before.service(service.id()) != service) {
-                times.registered(service.id());
-            }
-        }
-    }
-
-    private void rejectChecks(List<Registration> services, List<CheckDefinition> checks) {
-        Set<String> ids = new LinkedHashSet<>();
-        services.forEach(registration -> ids.add(registration.service().id()));
-        state.snapshot().services().values().stream()
-                .filter(each -> each.origin() == Origin.API)
-                .forEach(each -> ids.add(each.id()));
-        for (CheckDefinition check : checks) {
-            String reason = runners.rejection(check.type(), Origin.CONFIG);
-            if (!check.serviceId().isEmpty() && !ids.contains(check.serviceId())) {
-                reason = new UnknownServiceException(check.serviceId()).getMessage();
-            } else if (check.effectiveId().isEmpty()) {
-                reason = "CheckID missing";
-            }
-            if (reason != null) {
-                throw new ConfiguredDefinitionException("Failed reloading checks: Failed to register check '"
-                        + check.name() + "': " + reason + " " + CheckDefinitionFormat.of(check));
-            }
-        }
+    /** Throws {@link ConfiguredDefinitionException} if {@link #start} would. Changes nothing. */
+    public void validate(StoredDefinitions stored, List<ServiceDefinition> services, List<CheckDefinition> checks) {
+        Restoration restoration = new Restoration(node.name(), stored, List.of(), sidecars, 0);
+        converter.configuration(restoration.services(), stored.ports(), services, checks);
     }
 
     /**
-     * Restores persisted definitions, and the results that the agent saved when it stopped. Configured definitions take
-     * precedence. Call once, before serving clients.
+     * Loads the persisted and the configured definitions, and the results that the agent saved when it stopped. Call once,
+     * before any registration.
+     *
+     * @throws ConfiguredDefinitionException if a definition is invalid
      */
-    public synchronized void restore(StoredDefinitions stored, List<SavedResult> results, long wallSeconds) {
+    public synchronized void start(
+            StoredDefinitions stored,
+            List<ServiceDefinition> services,
+            List<CheckDefinition> checks,
+            List<SavedResult> results,
+            long wallSeconds) {
         Restoration restoration = new Restoration(node.name(), stored, results, sidecars, wallSeconds);
-        state.update(restoration::applyTo);
+        LocalSnapshot loaded = restoration.withChecks(
+                converter.configuration(restoration.services(), stored.ports(), services, checks));
+        state.update(_ -> loaded);
+        for (LocalService service : loaded.services().values()) {
+            if (service.origin() == Origin.CONFIG) {
+                times.registered(service.id());
+            }
+        }
         stored.registeredMillis().forEach(times::restored);
-        for (LocalCheck check : restoration.restoredChecks()) {
-            if (check.check().type().equals(CheckKind.MAINTENANCE.apiName())) {
+        for (LocalCheck check : loaded.checks().values()) {
+            if (check.isMaintenance()) {
                 continue;
             }
             CheckState resumed = restoration.stateOf(check);
@@ -378,47 +219,101 @@ public final class Registrar {
                 runners.resume(check, resumed);
             }
         }
-        store.write(restoration.outdated()).whenDone(outcome -> {});
+        store.write(restoration.outdated()).whenDone(_ -> {});
     }
 
-    private static LocalSnapshot withPreviousResult(LocalSnapshot snapshot, LocalCheck check) {
-        return snapshot.with(check.replacing(snapshot.check(check.id())));
+    /** Makes a change that is undone unless it can be saved. The outcome does not depend on the caller staying. */
+    @GuardedBy("this")
+    private Reply<Done> register(UnaryOperator<LocalSnapshot> edit) {
+        DefinitionChange change = apply((snapshot, unsaved) -> {
+            DefinitionChange made = DefinitionChange.of(snapshot, edit.apply(snapshot));
+            unsaved.add(snapshot, made.ids());
+            return made;
+        });
+        PendingReply<Done> settled = new PendingReply<>();
+        store.write(change.puts(change.after())).whenDone(written -> {
+            Reply<Done> cleanup = written instanceof Outcome.Success<Done> ? keep(change) : undo();
+            cleanup.whenDone(_ -> settled.complete(written));
+        });
+        return pushAfter(settled);
     }
 
-    private static List<String> idsNotIn(List<LocalCheck> desired, List<LocalCheck> existing) {
-        Set<String> ids = new LinkedHashSet<>();
-        existing.forEach(check -> ids.add(check.id()));
-        desired.forEach(check -> ids.remove(check.id()));
-        return List.copyOf(ids);
+    /** Deletes the files of replaced checks only now, because a full disk would not take them back. */
+    private synchronized Reply<Done> keep(DefinitionChange change) {
+        state.edit((snapshot, unsaved) -> {
+            unsaved.keepOldest();
+            return snapshot;
+        });
+        // Anti-entropy has also skipped the checks that these services have got since.
+        LocalSnapshot current = state.snapshot();
+        Set<String> checks = new HashSet<>(change.checks());
+        change.services().forEach(id -> current.checksOf(id).forEach(check -> checks.add(check.id())));
+        state.announce(new LocalChange(change.services(), checks));
+        List<StoreChange> drops = change.drops(change.after());
+        drops.retainAll(Set.copyOf(change.drops(current)));
+        return drops.isEmpty() ? Reply.of(Done.DONE) : store.write(drops);
     }
 
-    private static void reject(@Nullable String reason) {
-        if (reason != null) {
-            throw new DefinitionRejectedException(reason);
+    private synchronized Reply<Done> undo() {
+        return save(apply((snapshot, unsaved) -> DefinitionChange.of(snapshot, unsaved.undoOldest(snapshot))));
+    }
+
+    @GuardedBy("this")
+    private Reply<Done> deregister(UnaryOperator<LocalSnapshot> edit) {
+        return pushAfter(commit(edit)
+                .otherwise(cause -> Reply.failed(new UncheckedIOException(
+                        cause.getMessage() + ". The deregistration is in effect, but a restart would undo it",
+                        new IOException(cause)))));
+    }
+
+    /** Makes a change that stays in effect even if it cannot be saved. */
+    @GuardedBy("this")
+    private Reply<Done> commit(UnaryOperator<LocalSnapshot> edit) {
+        return save(apply((snapshot, unsaved) -> {
+            DefinitionChange made = DefinitionChange.of(snapshot, edit.apply(snapshot));
+            unsaved.forget(made.ids());
+            return made;
+        }));
+    }
+
+    /** Updates the local state, and starts and stops the affected checks. */
+    @GuardedBy("this")
+    private DefinitionChange apply(BiFunction<LocalSnapshot, UnsavedRegistrations, DefinitionChange> edit) {
+        List<DefinitionChange> computed = new ArrayList<>();
+        state.edit((snapshot, unsaved) -> {
+            computed.add(edit.apply(snapshot, unsaved));
+            return computed.getFirst().after();
+        });
+        DefinitionChange change = computed.getFirst();
+        for (String id : change.services()) {
+            if (change.after().service(id) == null) {
+                times.removed(id);
+            } else {
+                times.registered(id);
+            }
         }
+        List<LocalCheck> started = new ArrayList<>();
+        for (String id : change.checks()) {
+            LocalCheck check = change.after().check(id);
+            if (check == null || check.isMaintenance()) {
+                runners.stop(id);
+            } else {
+                started.add(check);
+            }
+        }
+        started.forEach(runners::start);
+        return change;
     }
 
-    private static void put(LocalService service, List<StoreChange> changes) {
-        changes.add(
-                service.origin() == Origin.API
-                        ? new StoreChange.PutService(service)
-                        : new StoreChange.DropService(service.id()));
+    /** Queues the writes under the lock, so that the files change in the same order as the local state. */
+    @GuardedBy("this")
+    private Reply<Done> save(DefinitionChange change) {
+        List<StoreChange> writes = change.drops(change.after());
+        writes.addAll(change.puts(change.after()));
+        return store.write(writes);
     }
 
-    private void start(String checkId, List<StoreChange> changes) {
-        LocalCheck check = Objects.requireNonNull(state.snapshot().check(checkId));
-        changes.add(
-                check.origin() == Origin.API ? new StoreChange.PutCheck(check) : new StoreChange.DropCheck(check.id()));
-        runners.start(check);
-    }
-
-    private void stop(String checkId, List<StoreChange> changes) {
-        changes.add(new StoreChange.DropCheck(checkId));
-        runners.stop(checkId);
-    }
-
-    private Reply<Done> finish(List<StoreChange> changes) {
-        Reply<Done> written = store.write(changes);
-        return written.then(done -> push.push());
+    private Reply<Done> pushAfter(Reply<Done> saved) {
+        return saved.then(_ -> push.push());
     }
 }

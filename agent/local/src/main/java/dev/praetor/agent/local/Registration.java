@@ -48,4 +48,14 @@ record Registration(LocalService service, List<LocalCheck> checks) {
         }
         return new Registration(local, checks);
     }
+
+    /** @param replaceExistingChecks whether to remove the service's other checks */
+    LocalSnapshot addTo(LocalSnapshot state, boolean replaceExistingChecks) {
+        LocalSnapshot next = replaceExistingChecks ? state.withoutServiceAndChecks(service.id()) : state;
+        next = next.with(service.replacing(state.service(service.id())));
+        for (LocalCheck check : checks) {
+            next = next.with(check.replacing(state.check(check.id())));
+        }
+        return next;
+    }
 }

@@ -6,12 +6,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores persisted definitions at startup (semantics.md 5.4 and 5.12). A configured definition replaces a persisted
- * one with the same ID, and checks of missing services are dropped. Checks start critical, except those with a saved result
- * and TTL checks whose last update is still valid. Not thread-safe.
+ * Restores persisted definitions at startup (semantics.md 5.4 and 5.12). The configuration is applied to the persisted
+ * {@link #services} as in a reload, and {@link #withChecks} then completes the state. A configured check replaces a
+ * persisted one with the same ID, and checks of missing services are dropped. Persisted checks start critical, except
+ * those with a saved result and TTL checks whose last update is still valid. Not thread-safe.
  */
 final class Restoration {
 
@@ -21,7 +23,7 @@ final class Restoration {
     private final long wallSeconds;
     private final Map<String, SavedResult> saved = new HashMap<>();
     private final Map<String, CheckState> valid = new HashMap<>();
-    private final List<LocalCheck> restored = new ArrayList<>();
+
     private final List<StoreChange> outdated = new ArrayList<>();
 
     Restoration(
@@ -42,37 +44,41 @@ final class Restoration {
         }
     }
 
-    LocalSnapshot applyTo(LocalSnapshot configured) {
-        restored.clear();
-        outdated.clear();
+    /** Returns the persisted services. */
+    LocalSnapshot services() {
+        LocalSnapshot next = LocalSnapshot.EMPTY;
+        for (LocalService service : stored.services()) {
+            next = next.with(sidecars.initial(service));
+        }
+        return next;
+    }
+
+    /** Adds the persisted checks, and gives all checks their saved results and ports. Call only once. */
+    LocalSnapshot withChecks(LocalSnapshot configured) {
         LocalSnapshot next = configured;
         for (LocalCheck check : configured.checks().values()) {
-            if (savedState(check) != null) {
-                LocalCheck resumed = withInitialStatus(check);
-                restored.add(resumed);
-                next = next.with(resumed);
-            }
+            valid.remove(check.id());
+            next = next.with(withPort(savedState(check) == null ? check : withInitialStatus(check)));
         }
         for (LocalService service : stored.services()) {
-            if (configured.service(service.id()) == null) {
-                next = next.with(sidecars.initial(service));
-            } else {
+            if (Objects.requireNonNull(configured.service(service.id())).origin() == Origin.CONFIG) {
                 outdated.add(new StoreChange.DropService(service.id()));
             }
         }
         for (LocalCheck check : stored.checks()) {
-            String serviceId = check.check().serviceId();
-            boolean orphan = !serviceId.isEmpty() && next.service(serviceId) == null;
-            if (orphan || configured.check(check.id()) != null) {
+            if (next.lacksServiceOf(check) || configured.check(check.id()) != null) {
                 outdated.add(new StoreChange.DropCheck(check.id()));
-                continue;
+            } else {
+                // The node may have been renamed since the check was saved.
+                next = next.with(withPort(withInitialStatus(check).onNode(node)));
             }
-            // The node may have been renamed since the check was saved.
-            LocalCheck started = withInitialStatus(check).onNode(node).exposedAt(0);
-            restored.add(started);
-            next = next.with(started);
         }
         return next;
+    }
+
+    private LocalCheck withPort(LocalCheck check) {
+        int port = stored.ports().ofCheck(check.id());
+        return check.exposedAt(sidecars.exposePorts().contains(port) ? port : 0);
     }
 
     private LocalCheck withInitialStatus(LocalCheck check) {
@@ -81,10 +87,6 @@ final class Restoration {
             return check.with(HealthCheck.CRITICAL, "", null);
         }
         return check.with(state.status(), state.output(), null);
-    }
-
-    List<LocalCheck> restoredChecks() {
-        return restored;
     }
 
     /** Returns the result that a check resumes from, or null if it has none. */

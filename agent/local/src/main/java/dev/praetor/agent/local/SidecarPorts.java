@@ -17,6 +17,18 @@ final class SidecarPorts {
         this.range = range;
     }
 
+    /** Gives sidecars the ports that they had before the agent started. */
+    SidecarPorts reserveAssigned(AssignedPorts assigned, List<ServiceDefinition> definitions) {
+        for (ServiceDefinition definition : definitions) {
+            ServiceDefinition sidecar = definition.sidecar();
+            if (sidecar != null && sidecar.port() <= 0) {
+                String id = Sidecars.id(definition.effectiveId());
+                reserve(id, assigned.ofSidecar(id));
+            }
+        }
+        return this;
+    }
+
     /** Keeps the ports of existing services from other sidecars. */
     SidecarPorts reserveExisting(Collection<LocalService> services) {
         services.forEach(local -> reserve(local.id(), local.service().port()));

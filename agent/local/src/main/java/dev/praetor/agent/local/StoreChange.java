@@ -17,4 +17,6 @@ public sealed interface StoreChange {
     record PutSentTags(SentTags tags) implements StoreChange {}
 
     record DropSentTags(String serviceId) implements StoreChange {}
+
+    record PutPorts(AssignedPorts ports) implements StoreChange {}
 }

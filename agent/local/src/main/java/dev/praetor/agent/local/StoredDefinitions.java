@@ -13,7 +13,8 @@ public record StoredDefinitions(
         List<LocalCheck> checks,
         List<CheckState> states,
         List<SentTags> sentTags,
-        Map<String, Long> registeredMillis) {
+        Map<String, Long> registeredMillis,
+        AssignedPorts ports) {
 
     public StoredDefinitions {
         services = List.copyOf(services);
@@ -25,6 +26,10 @@ public record StoredDefinitions(
 
     public StoredDefinitions(
             List<LocalService> services, List<LocalCheck> checks, List<CheckState> states, List<SentTags> sentTags) {
-        this(services, checks, states, sentTags, Map.of());
+        this(services, checks, states, sentTags, Map.of(), AssignedPorts.NONE);
+    }
+
+    public StoredDefinitions withPorts(AssignedPorts others) {
+        return new StoredDefinitions(services, checks, states, sentTags, registeredMillis, others);
     }
 }

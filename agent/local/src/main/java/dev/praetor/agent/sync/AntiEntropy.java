@@ -320,7 +320,7 @@ public final class AntiEntropy implements CatalogPush, AutoCloseable {
 
     private void compare(Backlog.Round round) {
         SyncPlan plan;
-        LocalSnapshot snapshot = local.snapshot();
+        LocalSnapshot snapshot = local.saved();
         List<StoreChange> tagChanges = List.of();
         synchronized (this) {
             RemoteView catalogView = remote;

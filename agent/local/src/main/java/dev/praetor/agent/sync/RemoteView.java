@@ -1,5 +1,6 @@
 package dev.praetor.agent.sync;
 
+import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.NodeIdentity;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,12 @@ final class RemoteView {
     @Nullable
     HealthCheck check(String id) {
         return checks.get(id);
+    }
+
+    AssignedPorts ports() {
+        return new AssignedPorts(
+                services.values().stream().collect(Collectors.toMap(NodeService::id, NodeService::port)),
+                checks.values().stream().collect(Collectors.toMap(HealthCheck::checkId, HealthCheck::exposedPort)));
     }
 
     /** A copy that changes independently. */

@@ -42,10 +42,11 @@ class RemoteAliasTest {
     private final LocalCheck check = CheckTypes.local("\"AliasNode\":\"far\",\"AliasService\":\"web\"");
     private PendingReply<RpcResponse<IndexedHealthChecks>> pending = new PendingReply<>();
     private int cancelled;
+    private String defaultToken = "old";
     private final RemoteAlias alias = new RemoteAlias(
             check,
             new Catalog(),
-            () -> "",
+            () -> defaultToken,
             "dc1",
             new CheckResultWriter(state, clock, false),
             clock,
@@ -143,5 +144,15 @@ class RemoteAliasTest {
         assertThat(cancelled).isEqualTo(1);
         timers.advance(Duration.ofMinutes(1));
         assertThat(indexes).hasSize(1);
+    }
+
+    @Test
+    void keepsItsStatusWhenTheDefaultTokenIsRotated() {
+        respond(7, web("passing"));
+        timers.advance(Duration.ofSeconds(1));
+        defaultToken = "new";
+        pending.fail(RpcException.received("ACL not found"));
+        assertThat(statusAndOutput()).isEqualTo("passing All checks passing.");
+        assertThat(indexes).containsExactly(0L, 7L, 7L);
     }
 }

@@ -69,8 +69,10 @@ class ResumedChecksTest {
                         probes::add,
                         new Random(1)));
         new Registrar(NODE, state, checks, store, () -> Reply.of(null), SidecarSettings.DEFAULTS, clock)
-                .restore(
+                .start(
                         new StoredDefinitions(List.of(), List.of(CheckTypes.local(definition)), List.of(), List.of()),
+                        List.of(),
+                        List.of(),
                         results,
                         clock.wallMillis() / 1000);
         return checks;

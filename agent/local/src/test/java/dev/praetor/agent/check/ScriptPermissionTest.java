@@ -75,7 +75,12 @@ class ScriptPermissionTest {
                         () -> Reply.of(null),
                         SidecarSettings.DEFAULTS,
                         new ManualClock())
-                .restore(new StoredDefinitions(List.of(), List.of(script), List.of(), List.of()), List.of(), 0);
+                .start(
+                        new StoredDefinitions(List.of(), List.of(script), List.of(), List.of()),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        0);
         return checks;
     }
 

@@ -206,8 +206,16 @@ class RegistrarTest {
         LocalService persisted =
                 new LocalService(Conversions.service(ServiceRulesTest.service("{\"Name\":\"kept\"}")), "", Origin.API);
         long anHourAgo = clock.wallMillis() - Duration.ofHours(1).toMillis();
-        registrar.restore(
-                new StoredDefinitions(List.of(persisted), List.of(), List.of(), List.of(), Map.of("kept", anHourAgo)),
+        registrar.start(
+                new StoredDefinitions(
+                        List.of(persisted),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Map.of("kept", anHourAgo),
+                        AssignedPorts.NONE),
+                List.of(),
+                List.of(),
                 List.of(),
                 0);
         assertSucceeds(registrar.deregisterService(
@@ -229,7 +237,12 @@ class RegistrarTest {
                 Origin.API,
                 null);
 
-        registrar.restore(new StoredDefinitions(List.of(), List.of(persisted), List.of(), List.of()), List.of(), 0);
+        registrar.start(
+                new StoredDefinitions(List.of(), List.of(persisted), List.of(), List.of()),
+                List.of(),
+                List.of(),
+                List.of(),
+                0);
 
         assertThat(state.snapshot().checks().values())
                 .extracting(each -> each.check().node())
@@ -245,10 +258,8 @@ class RegistrarTest {
         LocalCheck valid = CheckTypes.local("\"TTL\":\"1h\",\"ID\":\"valid\"").with("passing", "old", null);
         LocalCheck expired =
                 CheckTypes.local("\"TTL\":\"1h\",\"ID\":\"expired\"").with("passing", "old", null);
-        assertSucceeds(registrar.registerService(
-                ServiceRulesTest.service("{\"Name\":\"both\",\"Port\":2}"), "", Origin.CONFIG, false));
-        runners.calls.clear();
-        registrar.restore(
+
+        registrar.start(
                 new StoredDefinitions(
                         List.of(persisted, shadowed),
                         List.of(valid, expired),
@@ -256,6 +267,8 @@ class RegistrarTest {
                                 new CheckState("valid", "fine", "warning", 1_001),
                                 new CheckState("expired", "gone", "passing", 1_000)),
                         List.of()),
+                List.of(ServiceRulesTest.service("{\"Name\":\"both\",\"Port\":2}")),
+                List.of(),
                 List.of(),
                 1_000);
         assertThat(state.snapshot().services()).containsOnlyKeys("both", "kept");
@@ -263,7 +276,7 @@ class RegistrarTest {
         assertThat(status("valid")).isEqualTo("warning");
         assertThat(state.snapshot().checks().get("valid").check().output()).isEqualTo("fine");
         assertThat(status("expired")).isEqualTo("critical");
-        assertThat(runners.calls).containsExactly("resume valid", "start expired");
+        assertThat(runners.calls).containsExactly("start expired", "resume valid");
         assertThat(written).contains(new StoreChange.DropService("both"));
     }
 }

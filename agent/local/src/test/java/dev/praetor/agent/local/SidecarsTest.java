@@ -85,9 +85,12 @@ class SidecarsTest {
     void aConfiguredSidecarAvoidsPersistedPortsAndFollowsReloads() {
         LocalService persisted =
                 new LocalService(new NodeServiceBuilder().id("old").port(100).build(), "", Origin.API);
-        registrar
-                .configure(List.of(configured("a", Map.of())), List.of(persisted))
-                .whenDone(_ -> {});
+        registrar.start(
+                new StoredDefinitions(List.of(persisted), List.of(), List.of(), List.of()),
+                List.of(configured("a", Map.of())),
+                List.of(),
+                List.of(),
+                0);
         assertThat(sidecar("a").service().port()).isEqualTo(101);
 
         registrar
@@ -97,7 +100,7 @@ class SidecarsTest {
         assertThat(state.snapshot().checks()).containsOnlyKeys("alive");
 
         registrar.reconfigure(List.of(), List.of()).whenDone(_ -> {});
-        assertThat(state.snapshot().services()).isEmpty();
+        assertThat(state.snapshot().services()).containsOnlyKeys("old");
     }
 
     @Test

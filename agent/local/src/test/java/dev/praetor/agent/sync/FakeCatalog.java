@@ -27,8 +27,10 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,9 @@ final class FakeCatalog implements Router {
     /** The pending removals reported with services. Acknowledged removals are deleted. */
     final List<PendingRemoval> removals = new ArrayList<>();
 
+    /** The tokens that no longer exist. */
+    final Set<String> deletedTokens = new HashSet<>();
+
     final List<Runnable> held = new ArrayList<>();
 
     @Nullable
@@ -60,6 +65,7 @@ final class FakeCatalog implements Router {
 
     boolean holding;
     int reads;
+    int leaderReads;
 
     @Override
     @SuppressWarnings("unchecked") // the method determines the response type
@@ -90,6 +96,7 @@ final class FakeCatalog implements Router {
                 new QueryMetaBuilder().lastContact(stale ? lag : Duration.ZERO).build();
         if (method.equals(CatalogMethods.NODE_SERVICE_LIST)) {
             reads++;
+            leaderReads += stale ? 0 : 1;
             NodeServiceList list = new NodeServiceList(node, List.copyOf(services.values()));
             return of(new IndexedNodeServiceList(list, removals.isEmpty() ? null : List.copyOf(removals), meta));
         }
@@ -103,7 +110,9 @@ final class FakeCatalog implements Router {
             }
             case RegisterRequest register -> {
                 tokens.add(register.writeRequest().token());
-                yield register(register);
+                yield deletedTokens.contains(register.writeRequest().token())
+                        ? Reply.failed(RpcException.received("ACL not found"))
+                        : register(register);
             }
             case DeregisterRequest deregister -> {
                 tokens.add(deregister.writeRequest().token());

@@ -1,0 +1,68 @@
+package dev.praetor.agent.local;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** One update of the agent's definitions, and the work that follows from it. Pure. */
+record DefinitionChange(LocalSnapshot after, Set<String> services, Set<String> checks) {
+
+    /**
+     * Compares two states. A check counts only if it was added, removed or registered again, and not if it merely follows
+     * its service's name or tags.
+     *
+     * @param after derived from {@code before}, and not yet published
+     */
+    static DefinitionChange of(LocalSnapshot before, LocalSnapshot after) {
+        LocalChange edited = after.change();
+        Set<String> checks = new TreeSet<>(edited.checks());
+        checks.removeIf(id -> isSameRegistration(before.check(id), after.check(id)));
+        return new DefinitionChange(after, new TreeSet<>(edited.services()), checks);
+    }
+
+    private static boolean isSameRegistration(@Nullable LocalCheck one, @Nullable LocalCheck other) {
+        return one != null && other != null && one.isSameRegistration(other);
+    }
+
+    LocalChange ids() {
+        return new LocalChange(services, checks);
+    }
+
+    /** Returns the files to write: those of the changed entries that a state has from the API. */
+    List<StoreChange> puts(LocalSnapshot state) {
+        List<StoreChange> changes = new ArrayList<>();
+        for (String id : services) {
+            LocalService service = state.service(id);
+            if (service != null && service.origin() == Origin.API) {
+                changes.add(new StoreChange.PutService(service));
+            }
+        }
+        for (String id : checks) {
+            LocalCheck check = state.check(id);
+            if (check != null && check.origin() == Origin.API) {
+                changes.add(new StoreChange.PutCheck(check));
+            }
+        }
+        return changes;
+    }
+
+    /** Returns the files to delete: those of all other changed entries. */
+    List<StoreChange> drops(LocalSnapshot state) {
+        List<StoreChange> changes = new ArrayList<>();
+        for (String id : services) {
+            LocalService service = state.service(id);
+            if (service == null || service.origin() != Origin.API) {
+                changes.add(new StoreChange.DropService(id));
+            }
+        }
+        for (String id : checks) {
+            LocalCheck check = state.check(id);
+            if (check == null || check.origin() != Origin.API) {
+                changes.add(new StoreChange.DropCheck(id));
+            }
+        }
+        return changes;
+    }
+}

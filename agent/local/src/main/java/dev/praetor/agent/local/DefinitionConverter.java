@@ -1,0 +1,113 @@
+package dev.praetor.agent.local;
+
+import dev.praetor.agent.definition.ConfiguredDefinitionException;
+import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.base.go.GoQuote;
+import dev.praetor.check.CheckDefinition;
+import dev.praetor.check.CheckType;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts definitions to local entries, assigns the ports of their sidecars, and rejects those that this agent cannot
+ * run. Changes nothing.
+ */
+record DefinitionConverter(String node, CheckRunners runners, SidecarSettings sidecars) {
+
+    /** Returns a service, followed by its sidecar if it has one. */
+    List<Registration> service(LocalSnapshot state, ServiceDefinition definition, String token, Origin origin) {
+        return convert(
+                definition,
+                token,
+                origin,
+                id -> ports(state, AssignedPorts.NONE, List.of(definition)).assign(id));
+    }
+
+    LocalCheck check(LocalSnapshot state, CheckDefinition definition, String token, Origin origin) {
+        LocalService owner = state.service(definition.serviceId());
+        if (owner == null && !definition.serviceId().isEmpty()) {
+            throw new UnknownServiceException(definition.serviceId());
+        }
+        CheckType type = definition.type();
+        reject(runners.rejection(type, origin));
+        return new LocalCheck(
+                Conversions.check(node, definition, owner == null ? null : owner.service(), origin),
+                type,
+                token,
+                origin,
+                null);
+    }
+
+    /**
+     * Applies the configuration files to a state.
+     *
+     * @param assigned the ports from before a start, or null for a reload, whose state has them
+     * @throws ConfiguredDefinitionException if a definition is invalid
+     */
+    LocalSnapshot configuration(
+            LocalSnapshot state,
+            @Nullable AssignedPorts assigned,
+            List<ServiceDefinition> services,
+            List<CheckDefinition> checks) {
+        SidecarPorts ports = ports(state, assigned == null ? AssignedPorts.NONE : assigned, services);
+        List<Registration> registrations = new ArrayList<>();
+        for (ServiceDefinition service : services) {
+            try {
+                reject(service.name().isEmpty() ? "Service name missing" : null);
+                registrations.addAll(convert(service, service.token(), Origin.CONFIG, ports::assign));
+            } catch (DefinitionRejectedException cause) {
+                throw new ConfiguredDefinitionException((assigned == null ? "Failed reloading services: " : "")
+                        + "Failed to register service " + GoQuote.quote(service.name()) + ": " + cause.getMessage());
+            }
+        }
+        validateChecks(state, registrations, checks, assigned == null ? "Failed reloading checks: " : "");
+        return Reconfiguration.apply(node, state, registrations, checks);
+    }
+
+    private void validateChecks(
+            LocalSnapshot state, List<Registration> services, List<CheckDefinition> checks, String errorPrefix) {
+        Set<String> ids = new HashSet<>();
+        services.forEach(registration -> ids.add(registration.service().id()));
+        state.services().values().stream()
+                .filter(each -> each.origin() == Origin.API)
+                .forEach(each -> ids.add(each.id()));
+        for (CheckDefinition check : checks) {
+            String reason = runners.rejection(check.type(), Origin.CONFIG);
+            if (!check.serviceId().isEmpty() && !ids.contains(check.serviceId())) {
+                reason = new UnknownServiceException(check.serviceId()).getMessage();
+            } else if (check.effectiveId().isEmpty() && check.serviceId().isEmpty()) {
+                reason = "CheckID missing";
+            }
+            if (reason != null) {
+                throw new ConfiguredDefinitionException(errorPrefix + "Failed to register check '" + check.name()
+                        + "': " + reason + " " + CheckDefinitionFormat.of(check));
+            }
+        }
+    }
+
+    private SidecarPorts ports(LocalSnapshot state, AssignedPorts assigned, List<ServiceDefinition> definitions) {
+        return new SidecarPorts(sidecars.sidecarPorts())
+                .reserveAssigned(assigned, definitions)
+                .reserveExisting(state.services().values())
+                .reserveDefined(definitions);
+    }
+
+    private List<Registration> convert(
+            ServiceDefinition definition, String token, Origin origin, ToIntFunction<String> ports) {
+        List<Registration> registrations = Registration.of(node, definition, token, origin, sidecars, ports);
+        for (Registration registration : registrations) {
+            registration.checks().forEach(check -> reject(runners.rejection(check.type(), origin)));
+        }
+        return registrations;
+    }
+
+    private static void reject(@Nullable String reason) {
+        if (reason != null) {
+            throw new DefinitionRejectedException(reason);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.praetor.agent.local;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.reply.Outcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Saves the {@link AssignedPorts} whenever they change, so that they also survive a crash. Thread-safe.
+ */
+public final class PortRecorder implements LocalState.Listener {
+
+    private final LocalState state;
+    private final DefinitionStore store;
+
+    @GuardedBy("this")
+    private final Map<String, Integer> sidecars = new HashMap<>();
+
+    @GuardedBy("this")
+    private final Map<String, Integer> checks = new HashMap<>();
+
+    /** Whether the last write failed. The next change of the local state then repeats it. */
+    private volatile boolean failed;
+
+    /** @param state must be empty */
+    public PortRecorder(LocalState state, DefinitionStore store) {
+        this.state = state;
+        this.store = store;
+    }
+
+    @Override
+    public synchronized void changed(LocalChange change) {
+        LocalSnapshot snapshot = state.snapshot();
+        boolean outdated = failed;
+        for (String id : change.services()) {
+            LocalService local = snapshot.service(id);
+            outdated |= record(
+                    sidecars,
+                    id,
+                    local != null && !local.service().kind().isEmpty()
+                            ? local.service().port()
+                            : 0);
+        }
+        for (String id : change.checks()) {
+            LocalCheck local = snapshot.check(id);
+            outdated |= record(checks, id, local == null ? 0 : local.check().exposedPort());
+        }
+        if (outdated) {
+            failed = false;
+            AssignedPorts ports = new AssignedPorts(Map.copyOf(sidecars), Map.copyOf(checks));
+            store.write(List.of(new StoreChange.PutPorts(ports)))
+                    .whenDone(outcome -> failed = outcome instanceof Outcome.Failure<Done>);
+        }
+    }
+
+    /** Sets a port, or removes it if it is 0. Returns whether that is a change. */
+    private static boolean record(Map<String, Integer> ports, String id, int port) {
+        Integer before = port == 0 ? ports.remove(id) : ports.put(id, port);
+        return Objects.requireNonNullElse(before, 0) != port;
+    }
+}

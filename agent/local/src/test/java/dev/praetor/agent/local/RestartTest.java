@@ -1,0 +1,125 @@
+package dev.praetor.agent.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.praetor.agent.definition.ConfiguredDefinitions;
+import dev.praetor.agent.definition.ServiceDefinition;
+import dev.praetor.base.reply.Reply;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.check.CheckDefinition;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A start from the data directory gives the same definitions as the reloads before it. */
+class RestartTest {
+
+    @TempDir
+    Path directory;
+
+    private FileStore store;
+    private LocalState state;
+    private Registrar registrar;
+
+    private void restart(List<ServiceDefinition> services, CheckDefinition... checks) {
+        stop();
+        store = new FileStore(directory);
+        state = new LocalState();
+        state.listen(new ExposedPorts(state, SidecarSettings.DEFAULTS.exposePorts()));
+        state.listen(new PortRecorder(state, store));
+        registrar = new Registrar(
+                new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null),
+                state,
+                new FakeRunners(),
+                store,
+                () -> Reply.of(Done.DONE),
+                SidecarSettings.DEFAULTS,
+                new ManualClock());
+        registrar.validate(store.load(), services, List.of(checks));
+        registrar.start(store.load(), services, List.of(checks), List.of(), 0);
+    }
+
+    @AfterEach
+    void stop() {
+        if (store != null) {
+            store.close();
+        }
+    }
+
+    private static List<ServiceDefinition> meshed(boolean expose, String... names) {
+        return Stream.of(names)
+                .map(name -> ConfiguredDefinitions.service(Map.of(
+                        "name",
+                        name,
+                        "check",
+                        Map.of("http", "http://127.0.0.1:1/", "interval", "1s"),
+                        "connect",
+                        Map.of("sidecar_service", Map.of("proxy", Map.of("expose", Map.of("checks", expose)))))))
+                .toList();
+    }
+
+    private List<Integer> ports(String service) {
+        return List.of(
+                state.snapshot().service(Sidecars.id(service)).service().port(),
+                state.snapshot().check("service:" + service).check().exposedPort());
+    }
+
+    @Test
+    void portsSurviveWhateverTheOrderOfTheFiles() throws Exception {
+        restart(meshed(true, "db"));
+        registrar.reconfigure(meshed(true, "cache", "db"), List.of()).await();
+        restart(meshed(true, "added", "cache", "db"));
+        assertThat(ports("db")).containsExactly(21000, 21500);
+        assertThat(ports("cache")).containsExactly(21001, 21501);
+        assertThat(ports("added")).containsExactly(21002, 21502);
+    }
+
+    @Test
+    void aCheckKeepsItsPortUntilCentralConfigurationIsKnown() {
+        restart(meshed(true, "db"));
+        restart(meshed(false, "db"));
+        assertThat(ports("db")).containsExactly(21000, 21500);
+        state.update(
+                snapshot -> snapshot.with(snapshot.service("db-sidecar-proxy").withoutDefaults(CentralStatus.MERGED)));
+        assertThat(ports("db")).containsExactly(21000, 0);
+    }
+
+    @Test
+    void aDamagedPortFileIsReplaced() throws Exception {
+        Files.writeString(directory.resolve("assigned-ports.json"), "{\"Sidec");
+        restart(meshed(true, "db"));
+        stop();
+        assertThat(store.load().ports())
+                .isEqualTo(new AssignedPorts(Map.of("db-sidecar-proxy", 21000), Map.of("service:db", 21500)));
+    }
+
+    @Test
+    void aFileMayAddACheckToAServiceFromTheApi() throws Exception {
+        restart(List.of());
+        registrar
+                .registerService(ServiceRulesTest.service("{\"Name\":\"app\"}"), "", Origin.API, false)
+                .await();
+        CheckDefinition check = CheckTypes.definition("\"TTL\":\"1h\",\"ServiceID\":\"app\"");
+        registrar.reconfigure(List.of(), List.of(check)).await();
+        LocalCheck reloaded = state.snapshot().check("x");
+        restart(List.of(), check);
+        assertThat(state.snapshot().checksOf("app")).containsExactly(reloaded);
+    }
+
+    @Test
+    void maintenanceIsStoredAsInConsulAndSurvivesAReload() throws Exception {
+        restart(List.of());
+        registrar.nodeMaintenance(true, "", "").await();
+        Path file = directory.resolve("checks").resolve(PrivateFiles.nameOf("_node_maintenance"));
+        assertThat(Files.readString(file)).contains("\"ChkType\":null", "\"remote\"");
+        Files.writeString(file, Files.readString(file).replace("\"remote\"", "\"local\""));
+        restart(List.of());
+        registrar.reconfigure(List.of(), List.of()).await();
+        assertThat(state.snapshot().checks()).containsOnlyKeys("_node_maintenance");
+    }
+}
