@@ -32,9 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that data from every release still loads: the data directories of a server and of a client agent, and a
  * snapshot. Each fixture also holds the last responses of that release. {@code first} is commit 8fc7e26; {@code second}
  * is commit 68434f4, with ACLs enabled; {@code third} is commit 30ddcf6, with history, key TTLs, a CA and peerings;
- * {@code fourth} is commit a75b792, with services without agents; {@code fifth} is commit b0d7d29, and {@code sixth} is
- * commit a38d0b2. The {@code -init} fixtures have their files from {@code init} and {@code join}. From the fifth on, their
- * client agent does not gossip.
+ * {@code fourth} is commit a75b792, with services without agents; {@code fifth} is commit b0d7d29, {@code sixth} is
+ * commit a38d0b2, and {@code seventh} is commit dc5ffad. The {@code -init} fixtures have their files from {@code init}
+ * and {@code join}. From the fifth on, their client agent does not gossip.
  */
 @Tag("slow")
 final class ReleasedDataTest {
@@ -107,7 +107,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth"})
+    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh"})
     void serverKeepsItsDataAndRestoresTheSnapshot(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -193,7 +193,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth"})
+    @ValueSource(strings = {"first", "second", "third", "fourth", "fifth", "sixth", "seventh"})
     void clientAgentKeepsItsServices(String release) throws IOException {
         unpack(release);
         Map<String, @Nullable Object> responses = responses();
@@ -210,7 +210,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fourth", "fifth", "sixth"})
+    @ValueSource(strings = {"fourth", "fifth", "sixth", "seventh"})
     void clusterFromInitKeepsItsIdentityAndMembers(String release) throws IOException {
         unpack(release + "-init");
         String token = "?token="
