@@ -89,7 +89,7 @@ public final class Grants {
         return Fields.text(JsonLayout.ofStrings("Name").of(variables), "Name");
     }
 
-    private static String datacenters(Map<String, @Nullable Object> object) {
+    static String datacenters(Map<String, @Nullable Object> object) {
         List<String> names = Fields.strings(object, "Datacenters");
         return names.isEmpty() ? "all" : String.join(", ", names);
     }

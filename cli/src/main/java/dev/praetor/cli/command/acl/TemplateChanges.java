@@ -50,10 +50,14 @@ public final class TemplateChanges {
         }
     }
 
+    public boolean replaces() {
+        return replacement.isGiven();
+    }
+
     /** Applies the flags to the current templated policies and returns the new list. */
     public List<Map<String, @Nullable Object>> apply(List<Map<String, @Nullable Object>> current, AclAgent agent)
             throws AclFailure {
-        List<Map<String, @Nullable Object>> changed = new ArrayList<>(replacement.isGiven() ? List.of() : current);
+        List<Map<String, @Nullable Object>> changed = new ArrayList<>(replaces() ? List.of() : current);
         for (Source source : List.of(appended, replacement)) {
             if (!source.template().get().isEmpty()) {
                 changed.add(TemplatedPolicies.of(source.template().get(), variables.get()));

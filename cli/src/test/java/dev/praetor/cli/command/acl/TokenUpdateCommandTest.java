@@ -9,8 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests which token fields {@code acl token update} keeps, appends to and replaces, as Consul 1.21.4 does. */
+/** Tests which token fields {@code acl token update} keeps, appends to and replaces. */
 class TokenUpdateCommandTest {
 
     private static final String PATH = " /v1/acl/token/dddddddd-0000-4000-8000-000000000001";
@@ -41,18 +43,62 @@ class TokenUpdateCommandTest {
         return agent.run(arguments.toArray(String[]::new));
     }
 
-    @Test
-    void keepsOmittedFieldsExceptIdentities() {
-        assertThat(update("-description=two").code()).isZero();
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-meta",
+                "-append-policy-name=x",
+                "-append-role-id=r2",
+                "-append-service-identity=api",
+                "-append-node-identity=m:dc1",
+                "-append-templated-policy=builtin/node -var=name:a",
+                "-merge-policies -policy-name=x",
+                "-merge-service-identities -service-identity=api"
+            })
+    void keepsEveryGrantWithoutAReplacingFlag(String flags) {
+        assertThat(update(("-description=two " + flags).split(" ")).code()).isZero();
         assertThat(agent.lastRequest())
                 .contains(
                         "\"Description\":\"two\"",
-                        "\"Policies\":[{\"ID\":\"p1\",\"Name\":\"app\"}]",
-                        "\"Roles\":[{\"ID\":\"r1\",\"Name\":\"dev\"}]",
-                        "\"TemplatedPolicies\":[{\"TemplateName\":\"builtin/dns\"}]",
-                        "\"ServiceIdentities\":[]",
-                        "\"NodeIdentities\":[]",
+                        "\"Policies\":[{\"ID\":\"p1\",\"Name\":\"app\"}",
+                        "\"Roles\":[{\"ID\":\"r1\",\"Name\":\"dev\"}",
+                        "\"TemplatedPolicies\":[{\"TemplateName\":\"builtin/dns\"}",
+                        "\"ServiceIdentities\":[{\"ServiceName\":\"web\"}",
+                        "\"NodeName\":\"n\"",
                         "\"ExpirationTime\":\"2027-12-23T16:20:28Z\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-policy-name=app",
+                "-role-id=r2",
+                "-service-identity=api",
+                "-node-identity=m:dc1",
+                "-replace-templated-policy=builtin/dns",
+                "-append-policy-name=x -role-name=dev"
+            })
+    void replacingFlagRemovesUnlistedIdentities(String flags) {
+        assertThat(update(flags.split(" ")).code()).isZero();
+        assertThat(agent.lastRequest())
+                .contains("\"Name\":\"app\"", "builtin/dns")
+                .doesNotContain("\"web\"", "\"NodeName\":\"n\"");
+    }
+
+    @Test
+    void listsRemovedGrants() {
+        agent.respond("PUT" + PATH, """
+            {"Policies":[{"ID":"p1","Name":"app"}],"Roles":[{"ID":"r2","Name":"ops"}],
+             "TemplatedPolicies":[{"TemplateName":"builtin/nomad-server"}]}
+            """);
+        assertThat(update("-policy-name=app", "-role-name=ops", "-replace-templated-policy=builtin/nomad-server")
+                        .error())
+                .isEqualTo("""
+                    Removed role dev
+                    Removed service identity web (Datacenters: all)
+                    Removed node identity n (Datacenter: dc1)
+                    Removed templated policy builtin/dns (Datacenters: all)
+                    """);
     }
 
     @Test

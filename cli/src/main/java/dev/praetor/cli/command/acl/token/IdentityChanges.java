@@ -10,8 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags that replace or append to a token's service or node identities. Without either flag, the token loses its
- * identities. Consul behaves this way and scripts rely on it (cli.md section 2.3).
+ * The flags that replace or append to a token's service or node identities. Without either flag, the token keeps its
+ * identities, unless the command replaces another kind of grant. Consul removes them then too, and scripts revoke
+ * identities that way (cli.md section 2.3).
  */
 final class IdentityChanges {
 
@@ -52,9 +53,18 @@ final class IdentityChanges {
         }
     }
 
-    /** Applies the flags to a field of the token. */
-    void apply(Map<String, @Nullable Object> token, String field) throws AclFailure {
-        boolean keepCurrent = merge.get() || appended.isGiven();
+    /** Whether the flags replace the current list. With the merge flag, they append to it. */
+    boolean replaces() {
+        return replacement.isGiven() && !merge.get();
+    }
+
+    /**
+     * Applies the flags to a field of the token.
+     *
+     * @param replacing whether the command replaces any kind of grant
+     */
+    void apply(Map<String, @Nullable Object> token, String field, boolean replacing) throws AclFailure {
+        boolean keepCurrent = !replacing || merge.get() || appended.isGiven();
         List<Map<String, @Nullable Object>> identities =
                 new ArrayList<>(keepCurrent ? Fields.objects(token.get(field)) : List.of());
         identities.addAll(parser.parse(replacement.get()));

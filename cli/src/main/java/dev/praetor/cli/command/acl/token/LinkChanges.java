@@ -43,6 +43,11 @@ final class LinkChanges {
         }
     }
 
+    /** Whether the flags replace the current list. With the merge flag, they append to it. */
+    boolean replaces() {
+        return replacement.isGiven() && !merge.get();
+    }
+
     /** Applies the flags to a field of the token. */
     void apply(Map<String, @Nullable Object> token, String field, AclAgent agent) throws AclFailure {
         if (merge.get()) {
@@ -51,9 +56,8 @@ final class LinkChanges {
                     .println("merge-" + plural + " is deprecated and will be removed in a future Consul version. Use"
                             + " `append-" + noun + "-name` or `append-" + noun + "-id` instead.");
         }
-        boolean keepCurrent = merge.get() || !replacement.isGiven();
         List<Map<String, @Nullable Object>> links =
-                new ArrayList<>(keepCurrent ? Fields.objects(token.get(field)) : List.of());
+                new ArrayList<>(replaces() ? List.of() : Fields.objects(token.get(field)));
         links.addAll(replacement.links(agent));
         links.addAll(appended.links(agent));
         token.put(field, links);

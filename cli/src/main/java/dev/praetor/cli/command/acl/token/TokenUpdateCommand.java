@@ -7,6 +7,7 @@ import dev.praetor.cli.command.acl.AclKind;
 import dev.praetor.cli.command.acl.AclOutput;
 import dev.praetor.cli.command.acl.GrantFlags;
 import dev.praetor.cli.command.acl.Identities;
+import dev.praetor.cli.command.acl.RemovedGrants;
 import dev.praetor.cli.command.acl.TemplateChanges;
 import dev.praetor.cli.command.acl.TokenView;
 import dev.praetor.cli.flag.Setting;
@@ -48,18 +49,28 @@ public final class TokenUpdateCommand extends AclCommand {
         nodes.check();
         templates.check();
         String id = accessor.id(agent, "Error determining token ID");
-        Map<String, @Nullable Object> token =
-                new LinkedHashMap<>(agent.read(AccessorFlags.target(id), "Error when retrieving current token"));
+        Map<String, @Nullable Object> current =
+                agent.read(AccessorFlags.target(id), "Error when retrieving current token");
+        Map<String, @Nullable Object> token = new LinkedHashMap<>(current);
+        boolean replacing = policies.replaces()
+                || roles.replaces()
+                || services.replaces()
+                || nodes.replaces()
+                || templates.replaces();
         if (!description.get().isEmpty()) {
             token.put("Description", description.get());
         }
         policies.apply(token, "Policies", agent);
         roles.apply(token, "Roles", agent);
-        services.apply(token, "ServiceIdentities");
-        nodes.apply(token, "NodeIdentities");
+        services.apply(token, "ServiceIdentities", replacing);
+        nodes.apply(token, "NodeIdentities", replacing);
         token.put("TemplatedPolicies", templates.apply(Fields.objects(token.get("TemplatedPolicies")), agent));
-        output.print(
-                agent, agent.write(AccessorFlags.target(id), token, "Failed to update token " + id), new TokenView());
+        Map<String, @Nullable Object> updated =
+                agent.write(AccessorFlags.target(id), token, "Failed to update token " + id);
+        output.print(agent, updated, new TokenView());
+        if (replacing) {
+            RemovedGrants.print(agent.terminal(), current, updated);
+        }
     }
 
     @Override
@@ -67,12 +78,10 @@ public final class TokenUpdateCommand extends AclCommand {
         return requests.help("""
             Usage: praetor acl token update [options]
 
-              Updates an ACL token. The -append flags add to the token's current grants, and
-              the other flags replace them.
-
-              Policies, roles and templated policies are kept unless a flag replaces them.
-              Service and node identities are removed unless you list them again or
-              use -append-service-identity and -append-node-identity.
+              Updates an ACL token. The -append flags and -description keep the token's
+              current grants. A replacing flag, such as -policy-name, replaces the grants of
+              its kind. It also removes the service and node identities, unless you list
+              them again or append to them. Removed grants are listed on standard error.
 
                   $ praetor acl token update -accessor-id=4be56c77 -append-policy-name=app-write\
             """);
