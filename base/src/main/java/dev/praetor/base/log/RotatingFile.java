@@ -1,6 +1,7 @@
 package dev.praetor.base.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.file.FileAccess;
 import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log file that rotates by age or size. The current file keeps its name, and rotated files get a nanosecond timestamp
  * suffix (config.md section 6, log_file). If another program such as logrotate moves or deletes the file, it is
- * recreated within a second. New files are accessible only to their owner. Thread-safe.
+ * recreated within a second. The first file is accessible only to its owner, and each later one gets the mode and
+ * group of the previous one. Thread-safe.
  */
 public final class RotatingFile implements LogSink, AutoCloseable {
 
@@ -46,6 +48,10 @@ public final class RotatingFile implements LogSink, AutoCloseable {
     /** The file system's key for the open file; {@code null} if it provides none. */
     @GuardedBy("this")
     private @Nullable Object key;
+
+    /** The last known mode and group, which cannot be read once another program has moved the file. */
+    @GuardedBy("this")
+    private @Nullable FileAccess access;
 
     @GuardedBy("this")
     private long bytes;
@@ -100,14 +106,24 @@ public final class RotatingFile implements LogSink, AutoCloseable {
         if (directory != null && !Files.isDirectory(directory)) {
             throw new NoSuchFileException(file.toString());
         }
+        boolean isNew = Files.notExists(file);
         OutputStream opened =
                 Channels.newOutputStream(Files.newByteChannel(file, APPEND, FileModes.initial("rw-------")));
         close();
         out = opened;
+        if (isNew && access != null) {
+            access.applyTo(file);
+        }
+        rememberAccess();
         key = keyOfPath();
         bytes = Files.size(file);
         openedNanos = nanoTime.getAsLong();
         checkedNanos = openedNanos;
+    }
+
+    @GuardedBy("this")
+    private void rememberAccess() {
+        access = FileAccess.of(file).orElse(access);
     }
 
     private @Nullable Object keyOfPath() throws IOException {
@@ -122,6 +138,7 @@ public final class RotatingFile implements LogSink, AutoCloseable {
             return;
         }
         checkedNanos = now;
+        rememberAccess();
         try {
             if (out == null || isMoved()) {
                 reopen();
@@ -162,7 +179,9 @@ public final class RotatingFile implements LogSink, AutoCloseable {
                 || nanoTime.getAsLong() - openedNanos >= maximumAge.toNanos();
     }
 
+    @GuardedBy("this")
     private void rotate() throws IOException {
+        rememberAccess();
         close();
         long now = System.currentTimeMillis() * 1_000_000 + Math.floorMod(System.nanoTime(), 1_000_000);
         Files.move(file, file.resolveSibling(stem + "-" + now + extension));

@@ -3,12 +3,15 @@ package dev.praetor.base.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -120,6 +123,60 @@ class RotatingFileTest {
             nanos.addAndGet(1_000_000_000);
             write(file, "five\n");
             assertThat(path).hasContent("five\n");
+        }
+    }
+
+    /** Grants more than the usual umask allows. Only root can choose an arbitrary group. */
+    private static Map<String, Object> shareWithGroup(Path path) throws IOException {
+        FileModes.set(path, "rw-rw----");
+        try {
+            Files.setAttribute(path, "unix:gid", 4);
+        } catch (FileSystemException notRoot) {
+            // The mode is still tested.
+        }
+        return modeAndGroup(path);
+    }
+
+    private static Map<String, Object> modeAndGroup(Path path) throws IOException {
+        return Files.readAttributes(path, "unix:mode,gid");
+    }
+
+    @Test
+    void keepsModeAndGroupAcrossRotationsAndRestarts() throws IOException {
+        Path path = directory.resolve("x.log");
+        Map<String, Object> shared;
+        try (RotatingFile file = RotatingFile.open(path.toString(), 1, DAY, -1)) {
+            write(file, "one\n");
+            shared = shareWithGroup(path);
+            write(file, "two\n");
+            assertThat(modeAndGroup(path)).isEqualTo(shared);
+        }
+        try (RotatingFile file = RotatingFile.open(path.toString(), 1, DAY, -1)) {
+            write(file, "three\n");
+            assertThat(path).hasContent("three\n");
+            assertThat(modeAndGroup(path)).isEqualTo(shared);
+
+            FileModes.set(path, "rw-------");
+            write(file, "four\n");
+            assertThat(Files.getPosixFilePermissions(path)).hasSize(2);
+        }
+    }
+
+    @Test
+    void keepsModeAndGroupOfAMovedFileUnlessItWasReplaced() throws IOException {
+        Path path = directory.resolve("x.log");
+        AtomicLong nanos = new AtomicLong();
+        try (RotatingFile file = RotatingFile.open(path.toString(), 0, DAY, 0, () -> nanos.addAndGet(1_000_000_000))) {
+            Map<String, Object> shared = shareWithGroup(path);
+            write(file, "one\n");
+            Files.move(path, directory.resolve("x.log.1"));
+            write(file, "two\n");
+            assertThat(modeAndGroup(path)).isEqualTo(shared);
+
+            Files.move(path, directory.resolve("x.log.2"));
+            Map<String, Object> replaced = modeAndGroup(Files.createFile(path));
+            write(file, "three\n");
+            assertThat(modeAndGroup(path)).isEqualTo(replaced);
         }
     }
 }
