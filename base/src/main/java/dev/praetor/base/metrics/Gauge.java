@@ -10,6 +10,7 @@ public final class Gauge {
     private volatile float current = Float.NaN;
     private volatile float complete = Float.NaN;
     private volatile float latest = Float.NaN;
+    private volatile boolean held;
     private volatile boolean touched;
     private volatile long touchedMillis;
 
@@ -27,6 +28,17 @@ public final class Gauge {
         }
     }
 
+    /** Sets a value that does not expire until {@link #release}. Use it for a state that no collector refreshes. */
+    public void hold(double value) {
+        held = true;
+        set(value);
+    }
+
+    /** Lets the last value expire. */
+    public void release() {
+        held = false;
+    }
+
     /** Returns the current interval's value, or NaN if none was set. */
     float current() {
         return current;
@@ -42,10 +54,10 @@ public final class Gauge {
         return latest;
     }
 
-    /** Clears the last value if it is older than the retention time. */
+    /** Clears the last value if it is older than the retention time and not held. */
     void expire(long nowMillis, long retentionMillis) {
         updateTouchTime(nowMillis);
-        if (nowMillis - touchedMillis > retentionMillis) {
+        if (!held && nowMillis - touchedMillis > retentionMillis) {
             latest = Float.NaN;
         }
     }

@@ -57,7 +57,8 @@ public final class Metrics implements AutoCloseable {
     /**
      * Creates a registry and starts the first interval. Tests use {@code ManualMetrics}, or pass manual timers.
      *
-     * @param prometheusRetention how long Prometheus output keeps an idle metric; zero disables Prometheus output
+     * @param prometheusRetention how long Prometheus output keeps an idle gauge or {@link #named} metric; zero disables
+     *     Prometheus output
      * @param sinks closed with this registry
      */
     public Metrics(
@@ -216,7 +217,7 @@ public final class Metrics implements AutoCloseable {
     }
 
     /**
-     * Returns the metrics whose names or labels come from untrusted input. All other metrics live as long as the
+     * Returns the metrics whose names or labels come and go. All other metrics live as long as the
      * process, so their names must come from the code.
      */
     public NamedMetrics named() {
@@ -306,11 +307,9 @@ public final class Metrics implements AutoCloseable {
                 text.gauge(id, gauge.latest());
             });
             forEachInFamilies((id, gauge) -> text.familyGauge(id, gauge.latest()));
-            counters.values().forEach(each -> each.expire(now, retentionMillis));
             counters.forEach(text::counter);
             named.counters(text::counter);
             long nowNanos = System.nanoTime();
-            samples.values().forEach(each -> each.expire(now, retentionMillis));
             samples.forEach((id, sample) -> text.summary(id, sample, nowNanos));
             named.samples((id, sample) -> text.summary(id, sample, nowNanos));
         }

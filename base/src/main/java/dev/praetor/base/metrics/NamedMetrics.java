@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counters and distributions whose names or labels come from untrusted input (services, tags, events, HTTP methods). A
+ * Counters and distributions whose names or labels come and go (services, tags, events, HTTP methods, Raft peers). A
  * metric is created by its first value and removed when idle, so arbitrary names use memory only briefly. The number of
  * each kind is limited. Above the limit, values still reach the sinks, and metrics unused in the current interval are
  * removed when it ends. Thread-safe; a value recorded just as its metric is removed may be lost.
@@ -40,7 +40,12 @@ public final class NamedMetrics {
 
     /** Increments a counter. The name excludes the prefix. */
     public void increment(String name, Label... labels) {
-        add(counters, MAX_COUNTERS, Id.of(Kind.COUNTER, name, labels), 1);
+        increment(1, name, labels);
+    }
+
+    /** Adds an amount to a counter. The name excludes the prefix. */
+    public void increment(double amount, String name, Label... labels) {
+        add(counters, MAX_COUNTERS, Id.of(Kind.COUNTER, name, labels), amount);
     }
 
     /** Adds a value to a distribution. The name excludes the prefix, and times are in milliseconds. */

@@ -76,14 +76,6 @@ public final class Sample {
         return retiredSum + complete.sum() + current.sum();
     }
 
-    /** Resets the totals if the last value is older than the retention time. */
-    void expire(long nowMillis, long retentionMillis) {
-        if (current.isEmpty() && complete.isEmpty() && nowMillis - touchedMillis > retentionMillis) {
-            retiredCount = 0;
-            retiredSum = 0;
-        }
-    }
-
     /** Whether both intervals are empty and the last value is at least {@code idleMillis} old. */
     boolean isUnused(long nowMillis, long idleMillis) {
         return current.isEmpty() && complete.isEmpty() && nowMillis - touchedMillis >= idleMillis;

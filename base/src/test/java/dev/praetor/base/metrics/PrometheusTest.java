@@ -100,15 +100,24 @@ final class PrometheusTest {
     }
 
     @Test
-    void expiresIdleMetrics() {
+    void expiresIdleGaugesButKeepsTotals() {
         Metrics metrics = metrics("consul", "");
         metrics.gauge("raft.peers").set(3);
         metrics.counter("client.rpc").increment();
         metrics.counter("serf.events").increment();
+        metrics.sample("kvs.apply").add(2.5);
         timers.advance(Duration.ofSeconds(50));
         assertThat(text(metrics)).contains("raft_peers 3", "consul_client_rpc 1", "consul_serf_events 1");
         timers.advance(Duration.ofSeconds(60));
-        assertThat(text(metrics)).contains("consul_client_rpc 0").doesNotContain("raft_peers", "consul_serf_events");
+        assertThat(text(metrics))
+                .contains(
+                        "consul_client_rpc 1\n",
+                        "consul_serf_events 1\n",
+                        "consul_kvs_apply_sum 2.5\n",
+                        "consul_kvs_apply_count 1\n")
+                .doesNotContain("raft_peers");
+        metrics.counter("client.rpc").increment();
+        assertThat(text(metrics)).contains("consul_client_rpc 2\n");
     }
 
     @Test

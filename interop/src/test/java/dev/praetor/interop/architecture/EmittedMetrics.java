@@ -23,9 +23,10 @@ final class EmittedMetrics {
     private static final Map<String, String> CALLS = Map.of(
             "gauge", "\\.(?:gauge|gaugeFamily|restrictedGauge)\\(|new Reading\\((?=\"host)",
             "counter",
-                    "\\.counter\\(|::counter, |(?:metrics|named\\(\\))\\.increment\\(|DualCounter\\.of\\(metrics, |"
-                            + " count\\((?=\"serf)",
-            "sample", "[mM]etrics(?:\\(\\))?\\.sample\\(|::sample, |named\\(\\)\\.add\\(\\w+, |\\bsample\\((?=\"serf)");
+                    "\\.counter\\(|named::increment,"
+                        + " |(?:metrics|named\\(\\))\\.increment\\(|DualCounter\\.of\\(metrics, | count\\((?=\"serf)",
+            "sample",
+                    "[mM]etrics(?:\\(\\))?\\.sample\\(|named::add, |named\\(\\)\\.add\\(\\w+, |\\bsample\\((?=\"serf)");
 
     private static final String ARGUMENT = "((?:\\(\\)|[^,)])++)";
 

@@ -40,4 +40,7 @@ public interface LeaderObserver {
 
     /** Called when replication of a kind failed in whole or in part. */
     default void replicationFailed(String kind) {}
+
+    /** Called when no round follows, because this server has lost its leadership or has no replication token. */
+    default void replicationStopped(String kind) {}
 }

@@ -79,6 +79,7 @@ public final class Replicator<S, R> implements LeaderTask {
         String secret = tools.settings().token().get();
         if (needsToken && secret.isEmpty()) {
             tools.failures().record(kind.metric(), "the leader has no replication token");
+            tools.observer().replicationStopped(kind.metric());
             beginAfter(TOKEN_POLL_INTERVAL);
             return;
         }
@@ -138,6 +139,7 @@ public final class Replicator<S, R> implements LeaderTask {
     @Override
     public void stop() {
         schedule.cancel();
+        tools.observer().replicationStopped(kind.metric());
         tools.failures().clear(kind.metric());
         if (round != null) {
             round.cancel();

@@ -1,5 +1,6 @@
 package dev.praetor.agent.telemetry;
 
+import dev.praetor.base.metrics.Gauge;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.model.wire.Unsigned;
@@ -37,16 +38,26 @@ public final class LeaderTelemetry implements LeaderObserver {
 
     @Override
     public void replicated(String kind, @Unsigned long index) {
-        setReplicationStatus(kind, true);
-        metrics.gauge("leader.replication." + kind + ".index").set((double) index);
+        statusGauge(kind).hold(1);
+        indexGauge(kind).hold((double) index);
     }
 
     @Override
     public void replicationFailed(String kind) {
-        setReplicationStatus(kind, false);
+        statusGauge(kind).hold(0);
     }
 
-    private void setReplicationStatus(String kind, boolean inSync) {
-        metrics.gauge("leader.replication." + kind + ".status").set(inSync ? 1 : 0);
+    @Override
+    public void replicationStopped(String kind) {
+        statusGauge(kind).release();
+        indexGauge(kind).release();
+    }
+
+    private Gauge statusGauge(String kind) {
+        return metrics.gauge("leader.replication." + kind + ".status");
+    }
+
+    private Gauge indexGauge(String kind) {
+        return metrics.gauge("leader.replication." + kind + ".index");
     }
 }

@@ -78,7 +78,7 @@ final class RaftTelemetry implements RaftObserver {
     @Override
     public void snapshotRead(long tookNanos) {
         restoreTime.add(tookNanos / 1e6);
-        lastRestoreTime.set(tookNanos / 1e6);
+        lastRestoreTime.hold(tookNanos / 1e6);
     }
 
     @Override

@@ -207,12 +207,7 @@ final class LocalReadsTest {
                 random,
                 memory);
         agent = new ClientReads.Context(
-                "dc1",
-                LocalPermissions.OFF,
-                ManualMetrics.create(clock, timers),
-                clock,
-                timers,
-                random);
+                "dc1", LocalPermissions.OFF, ManualMetrics.create(clock, timers), clock, timers, random);
         streams.onState((key, state) -> seen.note(key, state.index(), state.instances()));
         local = new LocalReads(streams, _ -> Reply.of(Objects.requireNonNull(consulContact)), agent, seen, denied::add);
         until(() -> describe(server, query("web", ROOT).build(), true).startsWith("["));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.metrics.ManualMetrics;
+import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
@@ -47,6 +48,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.machine.StateMachine;
 import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -85,6 +87,26 @@ class TelemetryTest {
                 .contains("{\"Name\":\"consul.leader.replication.acl-policies.index\",\"Value\":17,")
                 .contains("{\"Name\":\"consul.leader.replication.config-entries.status\",\"Value\":0,")
                 .doesNotContain("config-entries.index");
+    }
+
+    /** An idle replication round blocks for longer than the usual retention time. */
+    @Test
+    void gaugesOfRareEventsOutlastTheRetentionTime() {
+        MetricNames names = new MetricNames("consul", "", List.of(), true);
+        try (Metrics exported = new Metrics(names, Duration.ofMinutes(1), List.of(), clock, timers)) {
+            LeaderTelemetry leader = new LeaderTelemetry(exported);
+            leader.replicated("acl-policies", 17);
+            new RaftTelemetry(exported).snapshotRead(5_000_000);
+            timers.advance(Duration.ofMinutes(5));
+            assertThat(exported.prometheus())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("acl_policies_status 1\n", "acl_policies_index 17\n", "lastRestoreDuration 5\n");
+
+            leader.replicationStopped("acl-policies");
+            assertThat(exported.prometheus())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("acl_policies_status 0\n", "acl_policies_index 0\n");
+        }
     }
 
     @Test

@@ -2,13 +2,14 @@ package dev.praetor.consensus.jraft.rpc;
 
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.metrics.NamedMetrics;
 import dev.praetor.base.metrics.Sample;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -19,17 +20,18 @@ import java.util.function.Predicate;
 public final class MeasuredTransport implements RaftTransport {
 
     private final RaftTransport transport;
-    private final Metrics metrics;
+    private final NamedMetrics named;
     private final Map<String, Peer> peers = new ConcurrentHashMap<>();
     private final Map<RaftMessage, Sample> processingTimes = new EnumMap<>(RaftMessage.class);
     private final Sample contact;
 
     /** Each metric is emitted twice: with the peer as a label, and with the peer in the name. */
-    private record Peer(List<Sample> requests, List<Sample> heartbeats, List<Sample> entries, FollowerWait waited) {}
+    private record Peer(
+            DoubleConsumer requests, DoubleConsumer heartbeats, DoubleConsumer entries, FollowerWait waited) {}
 
     public MeasuredTransport(RaftTransport transport, Metrics metrics) {
         this.transport = transport;
-        this.metrics = metrics;
+        named = metrics.named();
         contact = metrics.sample("raft.leader.lastContact");
         processingTimes.put(RaftMessage.APPEND, metrics.sample("raft.rpc.appendEntries"));
         processingTimes.put(RaftMessage.HEARTBEAT, metrics.sample("raft.rpc.processHeartbeat"));
@@ -41,19 +43,24 @@ public final class MeasuredTransport implements RaftTransport {
         return peers.computeIfAbsent(
                 id,
                 _ -> new Peer(
-                        labelledAndNamed(metrics::sample, "raft.replication.appendEntries.rpc", id),
-                        labelledAndNamed(metrics::sample, "raft.replication.heartbeat", id),
-                        labelledAndNamed(metrics::counter, "raft.replication.appendEntries.logs", id),
+                        labelledAndNamed(named::add, "raft.replication.appendEntries.rpc", id),
+                        labelledAndNamed(named::add, "raft.replication.heartbeat", id),
+                        labelledAndNamed(named::increment, "raft.replication.appendEntries.logs", id),
                         new FollowerWait()));
     }
 
-    /** Creates a metric of one kind. */
-    private interface MetricFactory {
-        Sample of(String name, Label... labels);
+    /** Records a value in a metric that expires, so that replaced servers leave no series behind. */
+    private interface Recorder {
+        void add(double value, String name, Label... labels);
     }
 
-    private static List<Sample> labelledAndNamed(MetricFactory factory, String name, String id) {
-        return List.of(factory.of(name, new Label("peer_id", id)), factory.of(name + "." + id));
+    private static DoubleConsumer labelledAndNamed(Recorder recorder, String name, String id) {
+        Label label = new Label("peer_id", id);
+        String nameWithId = name + "." + id;
+        return value -> {
+            recorder.add(value, name, label);
+            recorder.add(value, nameWithId);
+        };
     }
 
     @Override
@@ -80,7 +87,7 @@ public final class MeasuredTransport implements RaftTransport {
 
     @Override
     public void appending(String to, int entries) {
-        peer(to).entries().forEach(counter -> counter.add(entries));
+        peer(to).entries().accept(entries);
     }
 
     @Override
@@ -109,7 +116,7 @@ public final class MeasuredTransport implements RaftTransport {
 
         @Override
         public void received(byte[] response) {
-            (heartbeat ? peer.heartbeats() : peer.requests()).forEach(sample -> sample.addSince(begin));
+            (heartbeat ? peer.heartbeats() : peer.requests()).accept((System.nanoTime() - begin) / 1e6);
             if (heartbeat) {
                 contact.add(peer.waited().responded(begin, System.nanoTime(), timeout) / 1e6);
             }

@@ -3,7 +3,10 @@ package dev.praetor.consensus.jraft.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.base.metrics.ManualMetrics;
+import dev.praetor.base.metrics.MetricNames;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.base.time.ManualTimers;
 import dev.praetor.base.time.SleepingTimers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -49,6 +52,25 @@ class MeasuredTransportTest {
                             "\"peer_id\":\"b\"",
                             "consul.raft.rpc.appendEntries",
                             "consul.raft.rpc.processHeartbeat");
+        }
+    }
+
+    @Test
+    void seriesOfAFormerPeerExpire() {
+        ManualClock clock = new ManualClock();
+        ManualTimers timers = new ManualTimers(clock);
+        MetricNames names = new MetricNames("consul", "", List.of(), true);
+        try (Metrics metrics = new Metrics(names, Duration.ofMinutes(1), List.of(), clock, timers)) {
+            RaftTransport transport = new MeasuredTransport(new InProcessTransport(timers), metrics);
+            transport.appending("former-peer", 1);
+            for (int i = 0; i < 3; i++) {
+                transport.appending("b", 2);
+                timers.advance(Duration.ofSeconds(30));
+            }
+            assertThat(metrics.prometheus())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("appendEntries_logs{peer_id=\"b\"} 6\n")
+                    .doesNotContain("former-peer", "former_peer");
         }
     }
 }
