@@ -102,6 +102,37 @@ final class EnrolledAgentsTest {
                 .doesNotContain("\"Node\":\"s1\""));
     }
 
+    @Test
+    void agentRemovesItsOwnLeftoversThatAreHiddenFromDns() throws IOException {
+        run(Map.of(), "init", "-dns", configure("s1", -1));
+        token = Files.readString(directory.resolve("s1/management.token")).strip();
+        TestAgent server = start("s1");
+        await().until(() -> get(server, "acl/tokens").contains("praetor-agent-dns"));
+        run(
+                server,
+                "acl",
+                "policy",
+                "update",
+                "-name=praetor-agent-dns",
+                "-rules=node_prefix \"\" { policy = \"read\" } service \"db\" { policy = \"deny\" }");
+        for (String node : List.of("s1", "external")) {
+            assertThat(server.put("/v1/catalog/register?token=" + token, """
+                {"Node": "%s", "Address": "127.0.0.1", "SkipNodeUpdate": true, "Service": {"Service": "db"}}
+                """.formatted(node))
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+        run(server, "reload");
+        await().untilAsserted(() -> assertThat(get(server, "catalog/service/db"))
+                .contains("\"external\"")
+                .doesNotContain("\"s1\""));
+
+        token = Files.readString(directory.resolve("s1/cluster/agent.token")).strip();
+        assertThat(get(server, "catalog/node-services/external"))
+                .contains("\"external\"")
+                .doesNotContain("\"db\"");
+    }
+
     private String configure(String node, int dns) throws IOException {
         Path config = Files.createDirectory(directory.resolve(node));
         Files.writeString(
