@@ -326,7 +326,7 @@ class AgentEndpointsTest {
     void apiRegistrationsSurviveARestart() {
         FileStore store = new FileStore(directory);
         LocalComponents first = newComponents(store);
-        first.start(List.of());
+        first.start(first.load(List.of(), List.of()), List.of());
         Api api = new Api(server.router(), cache, new LiveSettings(HttpSettings.defaults()), "dc1", "n", () -> "");
         var registrar = first.api(ClusterApi.off(api), guard).registrar();
         var done = new CompletableFuture<>();
@@ -337,7 +337,7 @@ class AgentEndpointsTest {
 
         try (FileStore reopened = new FileStore(directory)) {
             LocalComponents second = newComponents(reopened);
-            second.start(List.of());
+            second.start(second.load(List.of(), List.of()), List.of());
             assertThat(second.api(ClusterApi.off(api), guard).state().snapshot().checks())
                     .containsOnlyKeys("_node_maintenance");
             second.close();
