@@ -81,7 +81,7 @@ final class LocalModule {
                         TestSpeedup.shorten(CheckSettings.DEFAULTS.reapInterval()),
                         agent.tls::checks),
                 new SyncSettings(
-                        SyncSettings.DEFAULTS.interval(),
+                        TestSpeedup.extend(SyncSettings.DEFAULTS.interval()),
                         SyncSettings.DEFAULTS.retry(),
                         agent.config.get(ServiceKeys.CHECK_UPDATE_INTERVAL)),
                 SidecarSettings.of(agent.config),
