@@ -94,9 +94,12 @@ final class EnrolledAgentsTest {
             {"Node": "lost", "Address": "127.0.0.9", "Check": {"CheckID": "serfHealth", "Name": "a", "Status": "passing"}}
             """);
 
+        server.put("/v1/catalog/deregister?token=" + token, "{\"Node\": \"s1\", \"ServiceID\": \"consul\"}");
         run(server, "snapshot", "save", "lost.snap");
         run(server, "snapshot", "restore", "lost.snap");
 
+        // A full pass would also register the server, but it would remove the lost node.
+        await().until(() -> get(server, "catalog/service/consul").contains("\"Node\":\"s1\""));
         await().untilAsserted(() -> assertThat(get(server, "health/state/critical"))
                 .contains("\"Node\":\"lost\"")
                 .doesNotContain("\"Node\":\"s1\""));

@@ -25,6 +25,7 @@ import dev.praetor.server.members.ServerRule;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ListChecksInState;
+import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
 import java.time.Duration;
@@ -156,14 +157,16 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
      * later, so that clients can see the restored data. The exception is a member whose name the restored catalog
      * assigns to another node ID. It is reconciled immediately, because its agent could not register anything until
      * then. And in a cluster from {@code init}, a node that is neither a member nor enrolled is marked failed at once,
-     * because no agent can update its checks. After a rebuild, that applies to every node of the lost cluster.
+     * because no agent can update its checks. After a rebuild, that applies to every node of the lost cluster, so the
+     * current servers are registered at once too.
      */
     @Override
     public void restored(long sameTerm) {
         scheduleReconcile(interval);
         StateSnapshot state = consensus.snapshot();
         for (Member member : members.members()) {
-            if (member.status() == MemberStatus.ALIVE && isNameTaken(member, state)) {
+            boolean enrolledServer = peers.contains(member) && JoinTables.node(state, member.name()) != null;
+            if (member.status() == MemberStatus.ALIVE && (enrolledServer || isNameTaken(member, state))) {
                 reconcileMember(member.name());
             }
         }
