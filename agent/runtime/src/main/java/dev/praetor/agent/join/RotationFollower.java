@@ -3,6 +3,7 @@ package dev.praetor.agent.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.praetor.base.file.DurableFile;
+import dev.praetor.base.file.FileAccess;
 import dev.praetor.base.go.FileErrors;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.join.CaRotation;
@@ -104,6 +105,7 @@ final class RotationFollower implements Routine {
                     && !Arrays.equals(cas, Files.readAllBytes(file))) {
                 Files.deleteIfExists(temporary);
                 DurableFile.create(temporary, cas, "rw-r--r--");
+                FileAccess.of(file).ifPresent(access -> access.applyTo(temporary));
                 DurableFile.rename(temporary, file);
             }
         } catch (IOException e) {
