@@ -18,4 +18,9 @@ public interface CallHandler {
      *     stream stays usable. It is canceled if the stream or connection closes first
      */
     Reply<byte[]> call(String method, byte[] body, CallOrigin origin);
+
+    /** Returns whether a method may run twice, so that its caller can be told to retry if the response is dropped. */
+    default boolean isRepeatable(String method) {
+        return false;
+    }
 }

@@ -35,4 +35,9 @@ record SwitchedCalls(CallHandler local, ConsulCalls consul, RequestSwitch reques
             return relayed ? consul.call(name, sent, kind, options, origin) : local.call(name, sent, origin);
         });
     }
+
+    @Override
+    public boolean isRepeatable(String method) {
+        return local.isRepeatable(method);
+    }
 }

@@ -36,6 +36,10 @@ final class CallSequence {
     /** The error returned when buffered messages use too much memory. Consul agents retry on this message. */
     private static final String OVERLOADED = "rate limit exceeded, try again later or against a different server";
 
+    /** Replaces {@link #OVERLOADED} once a write has run, because a retry would apply it twice. */
+    private static final String RESPONSE_DROPPED =
+            "the request may have been applied: the server has no memory for its response";
+
     /** Characters of an error message, which may quote the request. */
     private static final int MAX_ERROR = 128 * 1024;
 
@@ -238,7 +242,7 @@ final class CallSequence {
 
     private void succeed(RequestHeader header, byte[] body) {
         if (!sink.write(Headers.response(header.serviceMethod(), header.seq(), ""), body)) {
-            sendError(header, OVERLOADED);
+            sendError(header, handler.isRepeatable(header.serviceMethod()) ? OVERLOADED : RESPONSE_DROPPED);
         }
     }
 

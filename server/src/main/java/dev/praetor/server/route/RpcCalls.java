@@ -86,6 +86,12 @@ public final class RpcCalls implements CallHandler {
                         : encode(method, response));
     }
 
+    @Override
+    public boolean isRepeatable(String method) {
+        Method<?, ?> declared = AllMethods.findOnWire(method);
+        return declared != null && declared.routing().repeatable();
+    }
+
     /**
      * Shares one encoding among all readers of a result, unless the metadata differs for each response, as it does on
      * followers.

@@ -18,4 +18,9 @@ public record LimitedCalls(CallHandler handler, RpcRateLimiter limiter) implemen
                 declared == null ? null : limiter.check(declared.name(), declared.rateClass(), origin.from());
         return error == null ? handler.call(method, body, origin) : Reply.failed(error);
     }
+
+    @Override
+    public boolean isRepeatable(String method) {
+        return handler.isRepeatable(method);
+    }
 }
