@@ -2,10 +2,11 @@ package dev.praetor.rpc;
 
 import dev.praetor.model.error.CodedError;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.Obstacle;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Signals that the server responded with an error. The message is the error as received. The call does not need to be
- * retried.
+ * Signals that the server responded with an error. The message is the error as received.
  */
 public final class RemoteException extends Exception implements CodedError {
 
@@ -21,5 +22,10 @@ public final class RemoteException extends Exception implements CodedError {
     @Override
     public ErrorCode code() {
         return code;
+    }
+
+    /** See {@link Obstacle#parse}. */
+    public @Nullable Obstacle obstacle(boolean repeatable) {
+        return Obstacle.parse(String.valueOf(getMessage()), repeatable);
     }
 }

@@ -54,6 +54,7 @@ import dev.praetor.server.snapshot.SnapshotClient;
 import dev.praetor.server.snapshot.SnapshotSettings;
 import dev.praetor.server.stored.StoredObjects;
 import dev.praetor.server.wan.DatacenterRoutes;
+import dev.praetor.server.wan.PrimaryLookups;
 import dev.praetor.server.watch.MetaSource;
 import dev.praetor.state.migration.MigrationStateModule;
 import java.util.concurrent.Executor;
@@ -121,13 +122,7 @@ final class RequestRouting implements Router, AutoCloseable {
                         settings.datacenter(),
                         tools.pools(),
                         links,
-                        new ServerHealth.Context(
-                                Network.WAN,
-                                tools.clock(),
-                                tools.timers(),
-                                tools.watchExecutor(),
-                                tools.random(),
-                                () -> {}),
+                        selectorContext(Network.WAN),
                         times,
                         token -> StateTokenResolver.isLocal(consensus.snapshot(), token));
         // A secondary datacenter resolves tokens through this chain, which in turn needs the resolver.
@@ -209,6 +204,11 @@ final class RequestRouting implements Router, AutoCloseable {
                 || (routing.kind() == Routing.Kind.LEADER && !placement.hold().canServe(true));
     }
 
+    private ServerHealth.Context selectorContext(Network network) {
+        return new ServerHealth.Context(
+                network, tools.clock(), tools.timers(), tools.watchExecutor(), tools.random(), () -> {});
+    }
+
     private TokenResolver createTokenResolver() {
         StateTokenResolver stored = new StateTokenResolver(
                 writes.consensus()::snapshot,
@@ -216,7 +216,15 @@ final class RequestRouting implements Router, AutoCloseable {
                 settings.datacenter(),
                 settings.acl().allowByDefault());
         TokenResolver local = LeaderTokens.wrapResolver(stored, tools.links(), leader, tools.timers());
-        TokenResolver own = replication.tokenResolver(local, tools.watchExecutor());
+        ServerLinks links = tools.links();
+        Router lookups = links == null
+                ? this::requireFeature
+                : new PrimaryLookups(
+                        this::requireFeature,
+                        links.calls(),
+                        () -> tools.livePeers(settings),
+                        selectorContext(Network.LAN));
+        TokenResolver own = replication.tokenResolver(local, lookups, tools.watchExecutor());
         return settings.acl().resolverDecorator().apply(relay == null ? own : relay.tokens(own, router));
     }
 

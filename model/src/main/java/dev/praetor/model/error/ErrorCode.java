@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * A message has a code if it equals one of them after the {@linkplain ErrorMessages fixed prefixes}; a final {@code *}
  * stands for any details. An error therefore has the same code on every agent that it passes, whether it comes from
  * Consul or from any release of Praetor. Never start an error message with unquoted input.
+ *
+ * <p>Whether another server could serve the request depends on the hop, so {@link Obstacle} decides that.
  */
 public enum ErrorCode {
     /** The request had no effect, so even a write can be retried. */

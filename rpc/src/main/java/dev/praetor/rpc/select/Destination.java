@@ -2,6 +2,7 @@ package dev.praetor.rpc.select;
 
 import dev.praetor.base.reply.Reply;
 import dev.praetor.rpc.ServerAddress;
+import java.util.Optional;
 
 /** Selects the server to send RPCs to. Thread-safe. */
 @FunctionalInterface
@@ -22,8 +23,13 @@ public interface Destination {
         return false;
     }
 
-    /** Called if a server did not respond or had no leader. Any other error is the response of a working cluster. */
+    /** Called if a server did not respond or had no leader. */
     default void failed(ServerAddress server, String method, String reason) {}
+
+    /** Returns a server that a probe has just found able to serve a rejected call. Takes at most a few seconds, and never fails. */
+    default Reply<Optional<ServerAddress>> substitute(ServerAddress rejecting, Rejection rejection) {
+        return Reply.of(Optional.empty());
+    }
 
     /** Returns the final reply of a call, which the destination may move or fail if its server goes bad. */
     default <T> Reply<T> track(ServerAddress server, SentCall<T> call) {

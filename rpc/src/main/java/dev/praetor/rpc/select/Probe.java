@@ -1,5 +1,6 @@
 package dev.praetor.rpc.select;
 
+import dev.praetor.base.reply.Reply;
 import dev.praetor.rpc.ServerAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ public interface Probe {
      *     cheaper, and exempt from rate limits
      */
     void examine(ServerAddress server, boolean full, Listener listener);
+
+    /** Returns whether a server is usable, is below its rate limit, and has the route that a rejected call needs. A failure means no. */
+    Reply<Boolean> canServe(ServerAddress server, Rejection rejection);
 
     @FunctionalInterface
     interface Listener {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -59,6 +60,7 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     private final Executor serial = SerialExecutor.draining("server_health", Runnable::run);
     private final Map<ServerAddress, WatchedServer> watched = new ConcurrentHashMap<>();
     private final WaitingCalls endedByOutage;
+    private final Detours detours;
 
     /** When a search last got a response, or only refusals. */
     private long heardAt;
@@ -74,6 +76,7 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
         log = LoggerFactory.getLogger(context.network() == Network.LAN ? "agent.client" : "agent.server.rpc");
         endedByOutage = new WaitingCalls(context.executor());
         pacing = new Pacing(context.network(), servers, context.random());
+        detours = new Detours(servers, probe, context, (from, to) -> switched(from, to, "is cut off or at its limit"));
         origin = context.clock().nanoTime();
     }
 
@@ -101,9 +104,15 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
                 .addKeyValue("error", reason)
                 .log("RPC failed to server");
         servers.failed(server, method, reason);
+        detours.failed(server);
         if (server.equals(servers.current())) {
             watch(server).callFailed();
         }
+    }
+
+    @Override
+    public Reply<Optional<ServerAddress>> substitute(ServerAddress rejecting, Rejection rejection) {
+        return closed ? Reply.of(Optional.empty()) : detours.substitute(rejecting, rejection);
     }
 
     @Override
@@ -297,16 +306,21 @@ public final class ServerHealth implements Destination, ServerRebalancer.Servers
     void replace(WatchedServer suspect, ServerAddress better, boolean reconnected) {
         boolean wasCurrent = isCurrent(suspect);
         servers.prefer(better);
+        detours.failed(suspect.server());
         if (wasCurrent) {
             pacing.switched(now());
         }
         if (wasCurrent || reconnected) {
-            context.onSwitch().run();
-            log.atWarn()
-                    .addKeyValue("from", suspect.server().hostAndPort())
-                    .addKeyValue("to", better.hostAndPort())
-                    .log("switching to another server, because this one does not respond or has lost the leader");
+            switched(suspect.server(), better, "does not respond or has lost the leader");
         }
+    }
+
+    private void switched(ServerAddress from, ServerAddress to, String reason) {
+        context.onSwitch().run();
+        log.atWarn()
+                .addKeyValue("from", from.hostAndPort())
+                .addKeyValue("to", to.hostAndPort())
+                .log("switching to another server, because this one " + reason);
     }
 
     /** Forgets a server that has no waiting calls, unless it is the current one. */

@@ -20,7 +20,7 @@ final class ServerWatch {
     private static final Duration ELECTION = Duration.ofMillis(2500);
 
     /** How long a search waits for one server before it also probes the next. */
-    private static final Duration STAGGER = Duration.ofMillis(200);
+    static final Duration STAGGER = Duration.ofMillis(200);
 
     /** How long a search waits after its last probe. */
     private static final Duration LAST_WAIT = Duration.ofMillis(700);

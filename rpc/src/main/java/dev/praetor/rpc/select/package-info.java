@@ -18,8 +18,7 @@
  * makes progress.
  *
  * <p>A failed call never selects a server. If it got no response or found no leader, it starts a probe, and its router retries
- * it. Any other error is a response. A server that joins or returns gets calls only after a probe, or if gossip has removed the
- * current one.
+ * it. A server that joins or returns gets calls only after a probe, or if gossip has removed the current one.
  *
  * <p>{@code ServerHealth} applies the rule for all users: RPCs, token lookups, DNS, streams, replication and
  * heartbeats. It keeps a {@code ServerWatch} for each server that has waiting calls, not only for the current one, because
@@ -41,6 +40,25 @@
  * <p>Behind a load balancer, a search opens a new connection, which <em>supersedes</em> the old one. No probe reaches a
  * superseded connection, so it keeps its last condition. Streams have a connection of their own, which may lead to yet
  * another server, so {@code ServerStreams} gives it a short keepalive.
+ *
+ * <h2>Errors that describe the server</h2>
+ *
+ * Most errors describe the request, and go to the caller. But a usable server may be at its rate limit, or unable to reach
+ * another datacenter; {@code Obstacle} lists these <em>rejections</em>. A rejected call that had no effect moves to a
+ * <em>substitute</em>: a server that a probe has just found usable, below its limit, and able to reach that datacenter. A call
+ * moves at most twice, and waits at most two seconds for each search. Without a substitute, its caller gets the error.
+ *
+ * <p>{@code Detours} shares one search among all calls with the same rejection, and keeps the result for one probe interval. So
+ * when every server is limited or cut off, the extra load is a few probes, however many calls fail. After a slow search has failed,
+ * calls stop waiting for the next ones, which keeps a real outage from delaying every request.
+ *
+ * <p>A limit moves only the rejected calls. If it moved the agents, they would carry the overload from server to server. An agent
+ * does leave a server that is cut off, once that server fails the probe that the substitute passes. Behind a load balancer, the
+ * only substitute is a new connection, so a limit moves the agent too. Both kinds of switch back off to the period of rebalancing.
+ *
+ * <p>Three other errors also depend on the server, but move no call. {@code TOKEN_UNVERIFIED} starts a probe, as a missing leader
+ * does. {@code INDEX_NOT_APPLIED} follows a slow call, which has already started one. The callers of a method that may be {@code
+ * UNKNOWN_METHOD} have their own fallbacks.
  *
  * <h2>Outages</h2>
  *
@@ -71,7 +89,7 @@
  * <h2>What does not work</h2>
  *
  * Short timeouts turn overload into retries, and cannot apply to blocking queries. Gossip takes several seconds, and knows
- * neither whether RPCs get through nor whether a server has a leader. Trying the next server after an error may reach one that
+ * neither whether RPCs get through nor whether a server has a leader. Trying the next server without a probe may reach one that
  * is cut off, and its stale reads take DNS back in time.
  */
 @NullMarked

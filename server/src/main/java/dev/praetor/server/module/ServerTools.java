@@ -3,10 +3,15 @@ package dev.praetor.server.module;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.ExpiryClock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.gossip.MemberStatus;
 import dev.praetor.gossip.cluster.Pools;
 import dev.praetor.server.cluster.ServerLinks;
 import dev.praetor.server.leader.LeaderObserver;
+import dev.praetor.server.members.ServerMember;
 import dev.praetor.server.members.ServerRule;
+import dev.praetor.server.settings.ServerSettings;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -39,4 +44,18 @@ public record ServerTools(
         LogObserver logObserver,
         LeaderObserver leaderObserver,
         @Nullable ServerLinks links,
-        ExpiryClock expiry) {}
+        ExpiryClock expiry) {
+
+    /** Returns the other servers of this datacenter that gossip reports as alive. */
+    public List<ServerMember> livePeers(ServerSettings settings) {
+        return pools.lan().members().stream()
+                .filter(member -> member.status() == MemberStatus.ALIVE)
+                .map(ServerMember::of)
+                .filter(Objects::nonNull)
+                .filter(server -> server.datacenter().equals(settings.datacenter())
+                        && !serverRule.ignores(server)
+                        && !server.id().isEmpty()
+                        && !server.id().equals(settings.nodeId()))
+                .toList();
+    }
+}

@@ -7,7 +7,6 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Member;
 import dev.praetor.consensus.QuorumRecovery;
 import dev.praetor.consensus.RaftStats;
-import dev.praetor.gossip.MemberStatus;
 import dev.praetor.model.doctor.DiskUsage;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.recovery.RaftPosition;
@@ -27,7 +26,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -110,15 +108,7 @@ final class StatusClient {
 
     /** Returns the other servers of this datacenter that gossip reports as alive. Does not block. */
     List<ServerMember> alive() {
-        return context.pools().lan().members().stream()
-                .filter(member -> member.status() == MemberStatus.ALIVE)
-                .map(ServerMember::of)
-                .filter(Objects::nonNull)
-                .filter(server -> server.datacenter().equals(context.datacenter())
-                        && !context.tools().serverRule().ignores(server)
-                        && !server.id().isEmpty()
-                        && !server.id().equals(context.settings().nodeId()))
-                .toList();
+        return context.tools().livePeers(context.settings());
     }
 
     /** Returns the IDs of this server, the servers in its Raft configuration and the live servers in gossip. */

@@ -93,9 +93,10 @@ public final class Replication {
      * Returns the token resolver to use when ACLs are enabled.
      *
      * @param local resolves locally stored tokens, which in the primary datacenter is all of them
+     * @param lookups sends token lookups to the primary
      * @param executor processes responses from the primary
      */
-    public TokenResolver tokenResolver(TokenResolver local, Executor executor) {
+    public TokenResolver tokenResolver(TokenResolver local, Router lookups, Executor executor) {
         PrimarySettings settings = tools.settings();
         if (settings.isPrimary()) {
             return local;
@@ -107,7 +108,7 @@ public final class Replication {
                 local,
                 new RemoteTokenResolver(
                         new RemoteSettings(acl.allowByDefault(), acl.downPolicy(), settings.ttls()),
-                        new AclCalls(primary.router(), settings.localDatacenter(), settings.name(), executor),
+                        new AclCalls(lookups, settings.localDatacenter(), settings.name(), executor),
                         () -> replicatedPolicies(consensus.snapshot()),
                         RemoteObserver.NONE,
                         tools.clock()),

@@ -24,6 +24,7 @@ import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.select.Destination;
+import dev.praetor.rpc.select.Rejection;
 import dev.praetor.rpc.select.SentCall;
 import java.time.Duration;
 import java.util.Collections;
@@ -48,6 +49,9 @@ public final class ServerClient {
      * finds no server or no leader must fail, because that error makes a lock holder step down.
      */
     private static final Duration ESTABLISHED = Duration.ofSeconds(1);
+
+    /** The selector remembers the datacenters of rejected calls, and clients choose those names. */
+    private static final int MAX_DATACENTER_LENGTH = 256;
 
     private final CallClient client;
     private final Destination destination;
@@ -123,9 +127,75 @@ public final class ServerClient {
     <Q, R> Reply<RpcResponse<R>> callOr(
             Method<Q, R> method, Q request, Caller caller, @Nullable Function<Q, Reply<RpcResponse<R>>> onMove) {
         ServerAddress server;
-        byte[] body;
         try {
             server = destination.server();
+        } catch (TryAgainException | RpcException unsent) {
+            return Reply.failed(unsent);
+        }
+        return callOrMove(server, method, request, caller, onMove, Rejection.MAX_MOVES);
+    }
+
+    /** Sends an RPC to one server, and then to a substitute if the error describes that server. */
+    private <Q, R> Reply<RpcResponse<R>> callOrMove(
+            ServerAddress server,
+            Method<Q, R> method,
+            Q request,
+            Caller caller,
+            @Nullable Function<Q, Reply<RpcResponse<R>>> onMove,
+            int movesLeft) {
+        long sentAt = clock.nanoTime();
+        return callAt(server, method, request, caller, onMove, sentAt).otherwise(cause -> {
+            if (!(cause instanceof MovableCallException rejected)) {
+                return abandoned(cause);
+            }
+            Routing<Q> routing = method.routing();
+            String remote = routing.targets(server.datacenter(), request)
+                    ? ""
+                    : routing.datacenter().apply(request);
+            if (movesLeft == 0 || remote.length() > MAX_DATACENTER_LENGTH) {
+                return Reply.failed(rejected.error);
+            }
+            return destination
+                    .substitute(server, new Rejection(rejected.obstacle, remote))
+                    .then(other -> other.isEmpty()
+                            ? Reply.failed(rejected.error)
+                            : callOrMove(
+                                            other.get(),
+                                            method,
+                                            remainderOf(method, request, sentAt),
+                                            caller,
+                                            onMove,
+                                            movesLeft - 1)
+                                    .otherwise(second -> Reply.failed(afterMove(rejected.error, second))));
+        });
+    }
+
+    /** A lost substitute is no outage. If the retries end here, a rate limit must not turn into the down policy. */
+    private static Throwable afterMove(RuntimeException first, Throwable second) {
+        return second instanceof TryAgainException
+                ? new TryAgainException(ErrorCode.of(first), String.valueOf(first.getMessage()))
+                : second;
+    }
+
+    /** Shortens a blocking query's wait time, or the repeated query could outlast its caller's timeout. */
+    private <Q> Q remainderOf(Method<Q, ?> method, Q request, long sentAt) {
+        QueryOptions options = method.routing().optionsOf(request);
+        if (options == null || options.minQueryIndex() == 0) {
+            return request;
+        }
+        Duration left = times.waitOf(options).minusNanos(clock.nanoTime() - sentAt);
+        return CallBodies.withWait(request, method.requestCodec(), Collections.max(List.of(left, MIN_WAIT)));
+    }
+
+    private <Q, R> Reply<RpcResponse<R>> callAt(
+            ServerAddress server,
+            Method<Q, R> method,
+            Q request,
+            Caller caller,
+            @Nullable Function<Q, Reply<RpcResponse<R>>> onMove,
+            long sentAt) {
+        byte[] body;
+        try {
             Function<? super Q, String> token = method.routing().token();
             body = token != null && isWithheld.test(token.apply(request))
                     ? CallBodies.encodeWithoutToken(request, method.requestCodec())
@@ -142,19 +212,14 @@ public final class ServerClient {
                 && !routing.acceptsStale(request)
                 && (datacenter.isEmpty() || datacenter.equals(server.datacenter()));
         if (onMove == null) {
-            return destination
-                    .track(server, new SentCall<>(reply, false, viaLeader, null))
-                    .otherwise(ServerClient::abandoned);
+            return destination.track(server, new SentCall<>(reply, false, viaLeader, null));
         }
         if (options == null || options.minQueryIndex() == 0) {
             return destination.track(server, new SentCall<>(reply, false, viaLeader, () -> onMove.apply(request)));
         }
-        long sentAt = clock.nanoTime();
         Supplier<Duration> waited = () -> Duration.ofNanos(clock.nanoTime() - sentAt);
         Duration wait = times.waitOf(options);
-        // With its full wait time, the query could outlast its caller's timeout.
-        Supplier<Reply<RpcResponse<R>>> resume = () -> onMove.apply(CallBodies.withWait(
-                request, method.requestCodec(), Collections.max(List.of(wait.minus(waited.get()), MIN_WAIT))));
+        Supplier<Reply<RpcResponse<R>>> resume = () -> onMove.apply(remainderOf(method, request, sentAt));
         return destination
                 .track(server, new SentCall<>(reply, true, viaLeader, resume))
                 .otherwise(cause -> cause instanceof TryAgainException again
@@ -184,7 +249,7 @@ public final class ServerClient {
             Outcome<RpcResponse<R>> result =
                     ticketed && outcome instanceof Outcome.Failure<byte[]>(CallFailedException failed) && failed.sent()
                             ? new Outcome.Failure<>(unknown(failed.getMessage()))
-                            : toOutcome(method, outcome);
+                            : toOutcome(method, ticketed, outcome);
             if (outcome instanceof Outcome.Failure<byte[]>(Throwable cause)
                     && !(cause instanceof RemoteException rejected
                             && rejected.code() != ErrorCode.NO_LEADER
@@ -196,10 +261,10 @@ public final class ServerClient {
         return response;
     }
 
-    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome) {
+    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, boolean ticketed, Outcome<byte[]> outcome) {
         return switch (outcome) {
             case Outcome.Success<byte[]>(byte[] body) -> decode(method, body);
-            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause));
+            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, ticketed, cause));
         };
     }
 
@@ -226,9 +291,10 @@ public final class ServerClient {
                 : new RpcException(CALL_ERROR_PREFIX + "the request may have been applied: " + full.getMessage());
     }
 
-    private static RuntimeException failure(Method<?, ?> method, Throwable cause) {
+    private static RuntimeException failure(Method<?, ?> method, boolean ticketed, Throwable cause) {
         return switch (cause) {
-            case RemoteException rejected -> remoteError(method, rejected);
+            case RemoteException rejected ->
+                MovableCallException.wrapIfMovable(remoteError(method, rejected), rejected, method, ticketed);
             case CallFailedException failed
             when !failed.sent() -> new TryAgainException(CONNECT_ERROR_PREFIX + failed.getMessage());
             case CallFailedException failed

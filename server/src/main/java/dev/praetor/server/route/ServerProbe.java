@@ -2,23 +2,30 @@ package dev.praetor.server.route;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.ACLTokenGetRequest;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.Obstacle;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryMeta;
+import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QueryOptionsCodec;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
+import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.StatusMethods;
 import dev.praetor.rpc.CallClient;
 import dev.praetor.rpc.CallFailedException;
+import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.select.Condition;
 import dev.praetor.rpc.select.Probe;
+import dev.praetor.rpc.select.Rejection;
+import dev.praetor.state.acl.Builtin;
 import java.time.Duration;
 
 /**
@@ -49,9 +56,7 @@ public final class ServerProbe implements Probe {
             examineFully(server, listener);
             return;
         }
-        DCSpecificRequest request =
-                new DCSpecificRequest(server.datacenter(), null, QuerySourceCodec.ZERO, "", QueryOptionsCodec.ZERO);
-        call(server, StatusMethods.LEADER, request).whenDone(outcome -> {
+        leader(server, server.datacenter()).whenDone(outcome -> {
             if (outcome instanceof Outcome.Success<String>(String leader) && !leader.isEmpty()) {
                 listener.showed(Condition.RESPONDS, null);
                 listener.showed(Condition.USABLE, null);
@@ -68,9 +73,7 @@ public final class ServerProbe implements Probe {
                 return;
             }
             // During an election, the contact is old too. The read through the leader then shows when that has ended.
-            boolean lags = outcome instanceof Outcome.Success<QueryMeta>(QueryMeta meta)
-                    && meta.knownLeader()
-                    && meta.lastContact().compareTo(MAX_LAG) > 0;
+            boolean lags = outcome instanceof Outcome.Success<QueryMeta>(QueryMeta meta) && lags(meta);
             listener.showed(Condition.RESPONDS, lags);
             if (!lags) {
                 read(server, false).whenDone(forwarded -> {
@@ -82,7 +85,45 @@ public final class ServerProbe implements Probe {
         });
     }
 
-    /** A rejection counts, so an agent never leaves a server because of a rate limit. */
+    private static boolean lags(QueryMeta meta) {
+        return meta.knownLeader() && meta.lastContact().compareTo(MAX_LAG) > 0;
+    }
+
+    @Override
+    public Reply<Boolean> canServe(ServerAddress server, Rejection rejection) {
+        return hasRoute(server, rejection)
+                .then(routed -> routed ? read(server, true).map(meta -> !lags(meta)) : Reply.of(false))
+                .then(current -> current ? getsThrough(read(server, false)) : Reply.of(false));
+    }
+
+    private Reply<Boolean> hasRoute(ServerAddress server, Rejection rejection) {
+        if (!rejection.datacenter().isEmpty()) {
+            return leader(server, rejection.datacenter()).map(_ -> true);
+        }
+        if (rejection.obstacle() == Obstacle.BUSY) {
+            return Reply.of(true);
+        }
+        // An agent need not know the primary datacenter. A server forwards this request if it resolves tokens there.
+        QueryOptions stale = new QueryOptionsBuilder().allowStale(true).build();
+        var request = new ACLTokenGetRequest(
+                Builtin.ANONYMOUS_SECRET, ACLTokenGetRequest.SECRET, false, server.datacenter(), stale);
+        return getsThrough(call(server, AclMethods.TOKEN_READ, request));
+    }
+
+    /** An error from the request's destination, such as the leader's rate limit, also shows that the server can forward. */
+    private static Reply<Boolean> getsThrough(Reply<?> reply) {
+        return reply.map(_ -> true)
+                .otherwise(cause -> Reply.of(cause instanceof RemoteException error
+                        && !isUnanswered(error)
+                        && error.obstacle(true) == null));
+    }
+
+    private Reply<String> leader(ServerAddress server, String datacenter) {
+        var request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", QueryOptionsCodec.ZERO);
+        return call(server, StatusMethods.LEADER, request);
+    }
+
+    /** A rejection counts, because a rate limit moves only the rejected calls. */
     private static boolean isResponse(Outcome<?> outcome) {
         return !(outcome instanceof Outcome.Failure<?>(Throwable cause) && isUnanswered(cause));
     }

@@ -17,6 +17,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.snapshot.SnapshotService;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.select.Destination;
+import dev.praetor.rpc.select.Rejection;
 import dev.praetor.rpc.select.SentCall;
 import dev.praetor.rpc.select.ServerHealth;
 import dev.praetor.rpc.select.ServerRebalancer;
@@ -31,6 +32,7 @@ import dev.praetor.server.route.ServerProbe;
 import dev.praetor.server.snapshot.SnapshotClient;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -160,6 +162,12 @@ public final class DatacenterRoutes implements DatacenterCalls, PoolListener, Au
                 if (remote != null) {
                     remote.health.failed(server, method, reason);
                 }
+            }
+
+            @Override
+            public Reply<Optional<ServerAddress>> substitute(ServerAddress rejecting, Rejection rejection) {
+                RemoteDatacenter remote = others.get(datacenter);
+                return remote == null ? Reply.of(Optional.empty()) : remote.health.substitute(rejecting, rejection);
             }
 
             @Override

@@ -154,6 +154,16 @@ class RemoteDatacenterTest {
     }
 
     @Test
+    void callsThatALimitedServerRejectsGoToAnother() {
+        servers.inject(first, Fault.RATE_LIMITED);
+        read(DEFAULT);
+        write();
+        advance(3000);
+        assertThat(outcomes).containsExactly("ok", "ok");
+        assertThat(dc1.server()).isEqualTo(first);
+    }
+
+    @Test
     void aWriteThatWasNotSentGoesToAnotherServer() {
         servers.inject(first, Fault.CRASHED);
         write();

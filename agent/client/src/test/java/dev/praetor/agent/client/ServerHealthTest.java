@@ -298,7 +298,7 @@ class ServerHealthTest {
     }
 
     @Test
-    void aRateLimitIsNeitherRetriedNorAReasonToMove() {
+    void aRateLimitOnEveryServerIsNeitherRetriedNorAReasonToMove() {
         watch(agent, false, Duration.ofMinutes(5));
         advance(100);
         servers.injectEverywhere(Fault.RATE_LIMITED);

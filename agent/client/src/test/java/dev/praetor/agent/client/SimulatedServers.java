@@ -14,6 +14,7 @@ import dev.praetor.model.heartbeat.HeartbeatResponseBuilder;
 import dev.praetor.model.heartbeat.HeartbeatTimings;
 import dev.praetor.model.request.QueryMeta;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.protocol.AclMethods;
 import dev.praetor.protocol.AllMethods;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.HeartbeatMethods;
@@ -47,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** A model of three servers and the network to them, on a manual clock. The agents in front of them are real. */
@@ -62,7 +64,11 @@ final class SimulatedServers implements CallClient {
         /** Knows the leader, but cannot forward to it. */
         ONE_WAY,
         LAGGING,
-        RATE_LIMITED
+        RATE_LIMITED,
+        /** Connections to other datacenters, including the primary, are refused. */
+        NO_ROUTE,
+        /** Like {@link #NO_ROUTE}, but only after a dial's timeout. */
+        SILENT_ROUTE
     }
 
     /** A request that was sent. */
@@ -88,8 +94,11 @@ final class SimulatedServers implements CallClient {
     /** How much longer a server's first calls take. */
     Duration handshake = Duration.ZERO;
 
+    /** Returns the error with which a server rejects a request, or null. */
+    Function<Request, String> errors = _ -> null;
+
     private final Map<ServerAddress, Long> connectedAt = new HashMap<>();
-    private final Map<ServerAddress, Fault> faults = new HashMap<>();
+    private final Map<InetSocketAddress, Fault> faults = new HashMap<>();
     private final LanServers lan = new LanServers(
             "dc1",
             () -> IntStream.range(1, 4).mapToObj(SimulatedServers::member).toList());
@@ -120,7 +129,30 @@ final class SimulatedServers implements CallClient {
     }
 
     void inject(ServerAddress server, Fault fault) {
-        faults.put(server, fault);
+        faults.put(server.address(), fault);
+    }
+
+    List<ServerMember> alive() {
+        return lan.alive();
+    }
+
+    /** Returns an agent without gossip that reaches every server directly. */
+    Agent agentWithoutGossip(long seed) {
+        HeartbeatSender sender = new HeartbeatSender(
+                "dc1",
+                new AgentDetails("edge", "", "", "", "", "", Duration.ZERO),
+                new HeartbeatSender.Transport(this, () -> "", clock, timers, new Random(seed), () -> {}),
+                new HeartbeatSender.Listener() {
+                    @Override
+                    public void responded(HeartbeatResponse response) {}
+
+                    @Override
+                    public void failed(String reason) {}
+                });
+        sender.setLearned(
+                alive().stream().map(server -> server.rpcAddress().address()).toList());
+        timers.advance(Duration.ofSeconds(1));
+        return new Agent(seed, sender, this);
     }
 
     void injectEverywhere(Fault fault) {
@@ -221,7 +253,7 @@ final class SimulatedServers implements CallClient {
 
     @Override
     public Reply<byte[]> call(ServerAddress server, String method, byte[] body, Duration timeout) {
-        if (faults.get(server) == Fault.UNREACHABLE) {
+        if (faults.get(server.address()) == Fault.UNREACHABLE) {
             return unreachable(timeout);
         }
         return new Call<>(server, AllMethods.find(method), body, timeout).reply;
@@ -259,7 +291,7 @@ final class SimulatedServers implements CallClient {
         }
 
         private Fault fault() {
-            return faults.getOrDefault(server, Fault.NONE);
+            return faults.getOrDefault(server.address(), Fault.NONE);
         }
 
         private boolean hasWaited(Duration time) {
@@ -282,13 +314,21 @@ final class SimulatedServers implements CallClient {
                 return;
             }
             leaderSeenAt = fault == Fault.LEADERLESS ? leaderSeenAt : clock.nanoTime();
+            String error = errors.apply(new Request(server, method.name(), options));
+            boolean remote = !method.routing().targets("dc1", request) || method.equals(AclMethods.TOKEN_READ);
             if (fault == Fault.CRASHED || hasWaited(timeout)) {
                 reply.fail(new CallFailedException("EOF", true, null));
+            } else if (error != null) {
+                reply.fail(new RemoteException(error));
+            } else if (remote
+                    && (fault == Fault.NO_ROUTE || (fault == Fault.SILENT_ROUTE && hasWaited(Dialer.TIMEOUT)))) {
+                reply.fail(new RemoteException("rpc error getting client: failed to get conn"));
             } else if (fault == Fault.RATE_LIMITED && method.routing().kind() == Routing.Kind.LEADER) {
                 reply.fail(new RemoteException("rate limit exceeded, try again later or against a different server"));
             } else if (fault == Fault.LEADERLESS && needsLeader && clock.nanoTime() - leaderSeenAt >= HOLD.toNanos()) {
                 reply.fail(new RemoteException(LeaderHold.NO_LEADER));
             } else if (fault == Fault.FROZEN
+                    || (remote && fault == Fault.SILENT_ROUTE)
                     || (needsLeader && (fault == Fault.LEADERLESS || fault == Fault.ONE_WAY))
                     || parked.getAsBoolean()
                     || isHeldHeartbeat()

@@ -1,6 +1,7 @@
 package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.SerialExecutor;
@@ -11,6 +12,7 @@ import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.http2.GrpcObserver;
 import dev.praetor.grpc.registry.ServerMethods;
+import dev.praetor.model.error.Obstacle;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.rpc.CallFailedException;
@@ -19,6 +21,7 @@ import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.client.DialListener;
 import dev.praetor.rpc.client.Dialer;
 import dev.praetor.rpc.select.Destination;
+import dev.praetor.rpc.select.Rejection;
 import dev.praetor.rpc.select.SentCall;
 import io.netty.channel.Channel;
 import java.time.Duration;
@@ -26,6 +29,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * Makes gRPC calls to the current server over one connection. When the server changes, new calls use the new connection
  * and in-flight calls stay on the old. A server that becomes current again gets no second connection while its first is
  * open, because streams outlive many changes of server. If the destination moves a server's calls, they end as
- * unavailable, and their owners start them again. Thread-safe. The lock is not held during callbacks.
+ * unavailable, and their owners start them again. A call that a busy server rejects goes to a substitute.
+ * Thread-safe. The lock is not held during callbacks.
  */
 final class ServerStreams implements Subscriptions {
 
@@ -139,15 +144,9 @@ final class ServerStreams implements Subscriptions {
     ClientConnection.CallHandle call(
             String method, Map<String, String> metadata, byte[] request, ResponseListener replies) {
         observer.callStarted();
-        Attempt attempt = new Attempt(method, metadata, request, replies);
+        Attempt attempt = new Attempt(method, metadata, request, replies, 0);
         try {
-            ServerAddress server = servers.server();
-            servers.track(server, new SentCall<>(attempt.completion, true, false, attempt::move))
-                    .whenDone(_ -> {});
-            ClientConnection established = connection(server, attempt);
-            if (established != null) {
-                attempt.begin(server, established);
-            }
+            attempt.send(servers.server());
         } catch (RpcException | TryAgainException e) {
             attempt.ended(new Status(Code.FAILED_PRECONDITION, String.valueOf(e.getMessage())));
         }
@@ -167,8 +166,10 @@ final class ServerStreams implements Subscriptions {
             links.computeIfPresent(server, (_, known) -> known.generation == servers.generation() ? known : null);
             isNew = !links.containsKey(server);
             link = links.computeIfAbsent(server, Link::new);
-            old = current == null || current.equals(link) ? null : current.connection;
-            current = link;
+            // A substitute does not replace the current server, whose connection the next call needs.
+            boolean replaces = attempt.moves == 0 && !link.equals(current);
+            old = replaces && current != null ? current.connection : null;
+            current = replaces ? link : current;
             established = link.connection;
             if (established == null) {
                 attempt.await(link);
@@ -190,6 +191,7 @@ final class ServerStreams implements Subscriptions {
         private final Map<String, String> metadata;
         private final byte[] request;
         private final ResponseListener replies;
+        private final int moves;
 
         /** Fails when the call ends or is canceled. A success would count as a response from the server. */
         private final PendingReply<Void> completion = new PendingReply<>();
@@ -199,17 +201,34 @@ final class ServerStreams implements Subscriptions {
 
         private @Nullable Link awaited;
 
+        /** The server, until its first message shows that it has accepted the call. */
+        private volatile @Nullable ServerAddress undecided;
+
+        /** The attempt at a substitute, which has taken over the listener. */
+        private volatile @Nullable Attempt successor;
+
         @GuardedBy("this")
         private ClientConnection.@Nullable CallHandle call;
 
         @GuardedBy("this")
         private boolean cancelled;
 
-        Attempt(String method, Map<String, String> metadata, byte[] request, ResponseListener replies) {
+        Attempt(String method, Map<String, String> metadata, byte[] request, ResponseListener replies, int moves) {
             this.method = method;
             this.metadata = metadata;
             this.request = request;
             this.replies = replies;
+            this.moves = moves;
+        }
+
+        void send(ServerAddress server) {
+            undecided = server;
+            servers.track(server, new SentCall<>(completion, true, false, this::move))
+                    .whenDone(_ -> {});
+            ClientConnection established = connection(server, this);
+            if (established != null) {
+                begin(server, established);
+            }
         }
 
         /** Waits for a connection. The caller holds the lock of the streams. */
@@ -252,11 +271,40 @@ final class ServerStreams implements Subscriptions {
 
         @Override
         public void message(byte[] message) {
+            undecided = null;
             deliver(() -> replies.message(message));
         }
 
         @Override
         public void ended(Status status) {
+            ServerAddress server = undecided;
+            if (server == null
+                    || moves == Rejection.MAX_MOVES
+                    || Obstacle.parse(status.message(), false) != Obstacle.BUSY) {
+                finish(status);
+                return;
+            }
+            completion.fail(new RpcException("the stream was rejected"));
+            servers.substitute(server, new Rejection(Obstacle.BUSY, "")).whenDone(outcome -> {
+                if (outcome instanceof Outcome.Success<Optional<ServerAddress>> found
+                        && found.value().isPresent()) {
+                    deliver(() -> handOver(found.value().orElseThrow()));
+                } else {
+                    finish(status);
+                }
+            });
+        }
+
+        private void handOver(ServerAddress substitute) {
+            Attempt next = new Attempt(method, metadata, request, replies, moves + 1);
+            successor = next;
+            next.send(substitute);
+            if (isCancelled()) {
+                next.cancel();
+            }
+        }
+
+        private void finish(Status status) {
             deliver(() -> {
                 synchronized (this) {
                     call = null;
@@ -268,7 +316,7 @@ final class ServerStreams implements Subscriptions {
 
         private void deliver(Runnable event) {
             delivery.execute(() -> {
-                if (!isCancelled()) {
+                if (!isCancelled() && successor == null) {
                     event.run();
                 }
             });
@@ -295,7 +343,10 @@ final class ServerStreams implements Subscriptions {
                 cancelled = true;
                 created = call;
             }
-            if (created != null) {
+            Attempt next = successor;
+            if (next != null) {
+                next.cancel();
+            } else if (created != null) {
                 created.cancel();
             }
         }
