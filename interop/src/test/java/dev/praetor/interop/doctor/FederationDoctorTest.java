@@ -64,6 +64,38 @@ final class FederationDoctorTest {
         }
     }
 
+    /** Has its own servers, because the restart may change the leader. */
+    @Test
+    @Cures(Problem.SERVER_WITHOUT_ROUTE)
+    void serverOutsideTheWanPoolIsNamedAndStillResolvesTokens() throws Exception {
+        String token = "acl { tokens { replication = \"root\" } }";
+        try (Node primary = server("p1", "dc1", true).start();
+                Node leader = server("s1", "dc2", true).configure("token", token);
+                Node follower =
+                        server("s2", "dc2", false).configure("token", token).retryJoin(leader)) {
+            leader.configure("wan", "retry_join_wan = [\"127.0.0.1:%d\"]".formatted(primary.port("serf_wan")))
+                    .start();
+            eventually(() -> assertThat(leader.get("/v1/acl/replication").join())
+                    .containsPattern("\"ReplicatedIndex\": ?[1-9]"));
+            eventually(() -> assertThat(leader.doctor().report())
+                    .noneMatch(finding -> finding.level().equals("fail")));
+            serverWithoutRoute(primary, leader, follower);
+        }
+    }
+
+    private static void serverWithoutRoute(Node primary, Node leader, Node follower) throws Exception {
+        follower.configure("wan", "ports { serf_wan = -1 }").start();
+        Fix cutOff = leader.doctor().finds(Problem.SERVER_WITHOUT_ROUTE, "Check that s2 can join the WAN pool");
+        eventually(() -> assertThat(leader.doctor().run("doctor").output()).contains("s2 cannot reach dc1"));
+        // The down policy would hide the nodes, without an error.
+        Doctor uncached = follower.doctor(createToken(primary.doctor(), "-description=uncached"));
+        eventually(() ->
+                assertThat(uncached.run("catalog", "nodes", "-stale").output()).contains("s1", "s2"));
+        follower.doctor().finds(Problem.SERVER_WITHOUT_ROUTE, "Check that s2");
+        follower.configure("wan", "").start();
+        cutOff.clears();
+    }
+
     private static void lostPrimary(Node primary, Node secondary, Node follower) throws Exception {
         String leaf = "/v1/agent/connect/ca/leaf/web?dc=dc1";
         String index = follower.get(leaf).join().replaceFirst("(?s).*\"ModifyIndex\": ?(\\d+).*", "$1");

@@ -167,6 +167,9 @@ public record Advice(Situation situation) {
             case DATACENTER_UNREACHABLE ->
                 REACH_DATACENTER + ". If it is gone for good, remove each of its servers, as in:"
                         + " praetor force-leave -wan -prune " + first(subjects);
+            case SERVER_WITHOUT_ROUTE ->
+                "Check that " + String.join(", ", subjects) + " can join the WAN pool, and can reach the other"
+                        + " datacenter's ports 8300 and 8302, or its mesh gateways";
             case PEERING_TERMINATED ->
                 write("Peer the clusters again if you still need to, but first run: praetor peering delete -name "
                         + first(subjects));

@@ -90,6 +90,8 @@ public enum Problem {
     AGENT_TOKEN_EXPIRING("acl", "warn"),
     /** Their servers in the WAN pool. */
     DATACENTER_UNREACHABLE("federation", "warn"),
+    /** The local servers that cannot reach a datacenter. */
+    SERVER_WITHOUT_ROUTE("federation", "warn"),
     /** The peers. */
     PEERING_TERMINATED("peering", "warn"),
     JAVA_VULNERABLE("runtime", "warn"),
@@ -158,7 +160,8 @@ public enum Problem {
             case GOSSIP_ISOLATED, MIGRATION_PAUSED, VOTERS_DOWN, TOO_FEW_SERVERS, PEERING_FAILING, PROXY_DISCONNECTED ->
                 cause.meansNoLeader();
             case UPGRADE_UNFINISHED -> cause.meansNoLeader() || cause == VOTERS_DOWN || cause == VERSIONS_DIFFER;
-            case PRIMARY_UNREACHABLE, DATACENTER_UNREACHABLE -> cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
+            case PRIMARY_UNREACHABLE, DATACENTER_UNREACHABLE, SERVER_WITHOUT_ROUTE ->
+                cause == CA_EXPIRED || cause == RPC_CERTIFICATE_EXPIRED;
             case REPLICATION_STOPPED -> cause == PRIMARY_UNREACHABLE;
             case MESH_CA_FAILING ->
                 cause == MESH_CA_INVALID || cause == PRIMARY_UNREACHABLE || cause == REPLICATION_STOPPED;

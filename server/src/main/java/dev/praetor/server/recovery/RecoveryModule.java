@@ -186,7 +186,7 @@ public final class RecoveryModule implements ServerModule {
     private Reply<List<Finding>> diagnose(
             ServerContext context, StatusClient servers, DCSpecificRequest request, Permissions permissions)
             throws InterruptedException {
-        Reply<List<Observation>> federation = FederationCheck.run(context, DOCTOR_TIMEOUT);
+        Reply<List<FederationCheck.Route>> federation = FederationCheck.probe(context, servers, DOCTOR_TIMEOUT);
         Reply<List<Finding>> fromLeader = leaderFindings(context, servers, request);
         StatusSurvey survey = servers.survey(DOCTOR_TIMEOUT);
         List<Observation> observed = observe(context, servers, survey);
@@ -221,7 +221,8 @@ public final class RecoveryModule implements ServerModule {
                 : lastComparison(context, servers, request);
         return compared.map(more -> Lists.concat(observed, more))
                 .then(all -> comparison.map(report -> Lists.concat(all, ReplicaCheck.of(report))))
-                .then(all -> federation.map(more -> Lists.concat(all, more)))
+                .then(all ->
+                        federation.map(routes -> Lists.concat(all, FederationCheck.findings(context, routes, survey))))
                 .then(all -> fromLeader.map(more -> Lists.concat(advise(context, all), more)));
     }
 
