@@ -64,6 +64,7 @@ public final class LocalComponents implements AutoCloseable {
     private final Registrar registrar;
     private final CatalogPorts catalogPorts;
     private final CriticalServiceReaper criticalServices;
+    private final AgentTokens tokens;
     private final Timers timers;
     private final Clock clock;
     private final RandomGenerator random;
@@ -100,6 +101,7 @@ public final class LocalComponents implements AutoCloseable {
         this.node = node;
         this.state = state;
         this.store = store;
+        this.tokens = tokens;
         this.timers = timers;
         this.clock = clock;
         this.random = random;
@@ -123,7 +125,7 @@ public final class LocalComponents implements AutoCloseable {
         CatalogPush push = () -> centralConfig.settled().then(_ -> pushOnceAdmitted());
         registrar = new Registrar(node, state, checks, store, push, sidecarSettings, clock);
         state.listen(new ExposedPorts(state, sidecarSettings.exposePorts()));
-        state.listen(new PortRecorder(state, store));
+        state.listen(new PortRecorder(state, store, sidecarSettings.sidecarPorts()));
         catalogPorts = new CatalogPorts(node, router, tokens, clock, timers);
         criticalServices = new CriticalServiceReaper(checkSettings, state, registrar, timers, clock);
     }
@@ -268,7 +270,7 @@ public final class LocalComponents implements AutoCloseable {
 
     /** Returns the dependencies of the service and check endpoints. */
     public LocalApi api(ClusterApi cluster, AclGuard guard) {
-        return new LocalApi(cluster.api().parameters(), guard, node, state, registrar, cluster, timers, random);
+        return new LocalApi(cluster.api().parameters(), guard, node, state, registrar, tokens, cluster, timers, random);
     }
 
     public LocalStats stats() {

@@ -25,8 +25,7 @@ public final class AgentTokens {
     private final @Nullable Path dataDirectory;
     private volatile Map<AgentToken, StoredToken> tokensByKind = Map.of();
 
-    @GuardedBy("this")
-    private @Nullable TokenFile file;
+    private volatile @Nullable TokenFile file;
 
     private volatile String enrolled = "";
     private volatile boolean enrolledForDns;
@@ -188,6 +187,12 @@ public final class AgentTokens {
     /** Returns the token for requests that have none. Like the other tokens, it may be empty. */
     public String ofRequests() {
         return secret(AgentToken.DEFAULT);
+    }
+
+    /** Returns the default token if a reload or restart would drop it, and otherwise an empty string. */
+    public String transientDefault() {
+        StoredToken token = tokensByKind.get(AgentToken.DEFAULT);
+        return token != null && token.fromApi() && file == null ? token.secret() : "";
     }
 
     /** Returns the token for the agent's internal operations. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ports that the agent has chosen. They depend on the order of past registrations, so a start cannot derive them.
  *
- * @param sidecars the ports of sidecars and other proxies, by service ID
+ * @param sidecars the ports of sidecars, by service ID
  * @param checks the ports of exposed checks, by check ID
  */
 @GoStruct("assignedPorts")

@@ -45,7 +45,6 @@ public final class ExposedPorts implements LocalState.Listener {
         Set<String> affected = new TreeSet<>();
         for (String id : change.services()) {
             LocalService proxy = snapshot.service(id);
-
             String exposed = proxy == null ? "" : possiblyExposed(proxy);
             String before = exposed.isEmpty() ? exposedByProxy.remove(id) : exposedByProxy.put(id, exposed);
             affected.add(exposed);

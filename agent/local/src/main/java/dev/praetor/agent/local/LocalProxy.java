@@ -29,7 +29,6 @@ public record LocalProxy(NodeService service, String token, List<ExposePath> che
                         .filter(check -> check.check().exposedPort() != 0)
                         .flatMap(check -> Stream.ofNullable(ExposedCheck.path(check)))
                         .toList();
-
         String token = local.token().isEmpty() && local.origin() == Origin.API ? defaultToken : local.token();
         return Optional.of(
                 new LocalProxy(local.service(), token, paths, local.central().isComplete()));

@@ -2,6 +2,7 @@ package dev.praetor.agent.local;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.reply.Outcome;
+import dev.praetor.model.catalog.NodeService;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ public final class PortRecorder implements LocalState.Listener {
 
     private final LocalState state;
     private final DefinitionStore store;
+    private final PortRange sidecarPorts;
 
     @GuardedBy("this")
     private final Map<String, Integer> sidecars = new HashMap<>();
@@ -21,25 +23,26 @@ public final class PortRecorder implements LocalState.Listener {
     @GuardedBy("this")
     private final Map<String, Integer> checks = new HashMap<>();
 
-    /** Whether the last write failed. The next change of the local state then repeats it. */
+    /** Whether the last write failed. The next change of a service then repeats it. */
     private volatile boolean failed;
 
     /** @param state must be empty */
-    public PortRecorder(LocalState state, DefinitionStore store) {
+    public PortRecorder(LocalState state, DefinitionStore store, PortRange sidecarPorts) {
         this.state = state;
         this.store = store;
+        this.sidecarPorts = sidecarPorts;
     }
 
     @Override
     public synchronized void changed(LocalChange change) {
         LocalSnapshot snapshot = state.snapshot();
-        boolean outdated = failed;
+        boolean outdated = failed && !change.services().isEmpty();
         for (String id : change.services()) {
             LocalService local = snapshot.service(id);
             outdated |= record(
                     sidecars,
                     id,
-                    local != null && !local.service().kind().isEmpty()
+                    local != null && isAssigned(local.service())
                             ? local.service().port()
                             : 0);
         }
@@ -53,6 +56,11 @@ public final class PortRecorder implements LocalState.Listener {
             store.write(List.of(new StoreChange.PutPorts(ports)))
                     .whenDone(outcome -> failed = outcome instanceof Outcome.Failure<Done>);
         }
+    }
+
+    /** Ports outside the range were not chosen by the agent, so the ranges bound the size of the file. */
+    private boolean isAssigned(NodeService service) {
+        return service.locallyRegisteredAsSidecar() && sidecarPorts.contains(service.port());
     }
 
     /** Sets a port, or removes it if it is 0. Returns whether that is a change. */

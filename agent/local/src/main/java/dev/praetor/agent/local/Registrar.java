@@ -6,6 +6,7 @@ import dev.praetor.agent.definition.ServiceDefinition;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.check.CheckDefinition;
 import dev.praetor.check.CheckRules;
@@ -301,7 +302,8 @@ public final class Registrar {
                 started.add(check);
             }
         }
-        started.forEach(runners::start);
+        // The state has changed, so the write that settles this change must follow whatever happens.
+        started.forEach(check -> Tasks.run("start_check", () -> runners.start(check)));
         return change;
     }
 

@@ -7,12 +7,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The token with which the agent acts for a service or check. A registration stores only a token that its caller
- * supplied. The agent's tokens can be rotated, so they are looked up for each call (semantics.md 6.5).
+ * The token with which the agent acts for a service or check. The agent's own tokens can be rotated, so a registration
+ * without a token looks them up for each call (semantics.md 6.5).
  *
- * <p>Consul and releases before 0.8.0 stored the default token as if the caller had supplied it. So an API registration
- * whose token no longer exists also uses the current default token. That grants nothing new, because any caller can
- * register with the default token.
+ * <p>A stored token may be a former default token too: Consul and releases before 0.8.0 always stored it, and a
+ * {@linkplain AgentTokens#transientDefault transient} one still is. So an API registration whose token is denied also
+ * tries the current default token. That grants nothing new, because any caller can register with the default token.
  *
  * @param own the stored token, or an empty string
  * @param ofAgent the agent's current token for registrations of this origin
@@ -29,17 +29,17 @@ public record RegistrationToken(String own, Origin origin, Supplier<String> ofAg
     }
 
     /**
-     * Makes a call with this token. If the token has been deleted and the agent has a successor, repeats the call with
+     * Makes a call with this token. If the token is denied and the agent has a successor, repeats the call with
      * that one. This also keeps a blocking query from failing when the agent's token is rotated while it waits.
      */
     public <T> Reply<T> call(Function<String, Reply<T>> call) {
         String first = current();
         return call.apply(first).otherwise(cause -> {
             String successor = own.isEmpty() || origin == Origin.API ? ofAgent.get() : "";
-            if (!ErrorCode.of(cause).isAclNotFound() || successor.isEmpty() || successor.equals(first)) {
+            if (!ErrorCode.of(cause).isDenial() || successor.isEmpty() || successor.equals(first)) {
                 return Reply.failed(cause);
             }
-            // If both are denied, the deleted token is the error to report.
+            // If both are denied, the first denial is the error to report.
             return call.apply(successor)
                     .otherwise(second -> Reply.failed(ErrorCode.of(second).isDenial() ? cause : second));
         });

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers how to undo the registrations that are in the local state but not yet on disk.
@@ -34,9 +35,16 @@ final class UnsavedRegistrations {
                 LocalCheck before = entry.getValue().orElse(null);
                 next = before == null || next.lacksServiceOf(before)
                         ? next.withoutCheck(entry.getKey())
-                        : next.with(before.replacing(next.check(before.id())));
+                        : next.with(withLatestResult(before, next.check(before.id())));
             }
             return next;
+        }
+
+        /** The result of another probe says nothing about the saved check. */
+        private static LocalCheck withLatestResult(LocalCheck saved, @Nullable LocalCheck current) {
+            return current != null && current.type().probe().equals(saved.type().probe())
+                    ? saved.replacing(current)
+                    : saved;
         }
     }
 

@@ -50,8 +50,13 @@ final class CatalogComparison {
     }
 
     /** Compares checks, ignoring their output. */
-    @SuppressWarnings("ReferenceEquality") // see above
     static boolean checkExceptOutput(HealthCheck local, HealthCheck remote) {
+        return ownFieldsExceptOutput(local, remote) && sameServiceFields(local, remote);
+    }
+
+    /** Also ignores the name and tags that the catalog copies from the service. */
+    @SuppressWarnings("ReferenceEquality") // see above
+    static boolean ownFieldsExceptOutput(HealthCheck local, HealthCheck remote) {
         if (local == remote) {
             return true;
         }
@@ -63,9 +68,11 @@ final class CatalogComparison {
                 && local.interval().equals(remote.interval())
                 && local.timeout().equals(remote.timeout())
                 && local.exposedPort() == remote.exposedPort()
-                && local.definition().equals(remote.definition())
-                && local.serviceName().equals(remote.serviceName())
-                && sameTags(local.serviceTags(), remote.serviceTags());
+                && local.definition().equals(remote.definition());
+    }
+
+    private static boolean sameServiceFields(HealthCheck local, HealthCheck remote) {
+        return local.serviceName().equals(remote.serviceName()) && sameTags(local.serviceTags(), remote.serviceTags());
     }
 
     static boolean sameTags(@Nullable List<String> one, @Nullable List<String> other) {

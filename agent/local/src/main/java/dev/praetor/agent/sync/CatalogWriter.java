@@ -107,7 +107,7 @@ final class CatalogWriter {
             }
             recordDenial(step);
             return step instanceof SyncStep.PushCheck(LocalCheck check) && check.isMaintenance()
-                    ? sendMaintenance(check)
+                    ? sendMaintenance(check, cause)
                     : reportStatuses(checksOf(step)).then(done -> Reply.failed(cause));
         });
     }
@@ -119,10 +119,13 @@ final class CatalogWriter {
         checksOf(step).forEach(check -> deniedTokens.put(check.id(), check.token()));
     }
 
-    private Reply<Nothing> sendMaintenance(LocalCheck check) {
-        LocalService service = state.snapshot().service(check.check().serviceId());
+    private Reply<Nothing> sendMaintenance(LocalCheck check, Throwable denial) {
+        if (check.check().serviceId().isEmpty()) {
+            return catalog.writeWithAgentToken(check.check()).map(done -> record(new SyncStep.PushCheck(check)));
+        }
+        LocalService service = state.saved().service(check.check().serviceId());
         return service == null
-                ? catalog.writeWithAgentToken(check.check()).map(done -> record(new SyncStep.PushCheck(check)))
+                ? Reply.failed(denial)
                 : send(new SyncStep.PushCheck(
                         new LocalCheck(check.check(), check.type(), service.token(), service.origin(), null)));
     }
@@ -187,7 +190,7 @@ final class CatalogWriter {
 
     private boolean differsOnlyInResult(LocalCheck check) {
         LocalCheck update = statusUpdate(check);
-        return update != null && CatalogComparison.checkExceptOutput(check.check(), update.check());
+        return update != null && CatalogComparison.ownFieldsExceptOutput(check.check(), update.check());
     }
 
     private synchronized Nothing record(SyncStep step) {
@@ -203,7 +206,6 @@ final class CatalogWriter {
     }
 
     private Reply<Nothing> reportStatuses(List<LocalCheck> checks) {
-
         Reply<Nothing> all = Reply.of(Nothing.INSTANCE);
         for (LocalCheck check : checks) {
             all = all.then(done -> reportStatus(check));

@@ -158,11 +158,12 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             return writes;
         }
 
-        /** Includes maintenance mode whoever enabled it, so that a drained instance never appears without it. */
+        /** A new instance includes its maintenance mode, whoever enabled that, so that it never appears undrained. */
         private List<LocalCheck> includedChecks(LocalService service) {
             List<LocalCheck> serviceChecks = new ArrayList<>();
             for (LocalCheck check : local.checksOf(service.id())) {
-                if ((check.isMaintenance() || hasSameToken(check, service)) && differing.remove(check.id())) {
+                boolean drainsNewInstance = check.isMaintenance() && remote.service(service.id()) == null;
+                if ((drainsNewInstance || hasSameToken(check, service)) && differing.remove(check.id())) {
                     serviceChecks.add(check);
                 }
             }

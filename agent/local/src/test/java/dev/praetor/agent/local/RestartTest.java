@@ -31,7 +31,7 @@ class RestartTest {
         store = new FileStore(directory);
         state = new LocalState();
         state.listen(new ExposedPorts(state, SidecarSettings.DEFAULTS.exposePorts()));
-        state.listen(new PortRecorder(state, store));
+        state.listen(new PortRecorder(state, store, SidecarSettings.DEFAULTS.sidecarPorts()));
         registrar = new Registrar(
                 new NodeIdentity("id", "n", "dc1", "127.0.0.1", Map.of(), Map.of(), null),
                 state,

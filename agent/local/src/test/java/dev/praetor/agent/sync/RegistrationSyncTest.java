@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentToken;
 import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.CheckTypes;
@@ -149,6 +150,17 @@ class RegistrationSyncTest {
         report("passing");
         assertThat(catalog.writes).containsExactly("+check x critical", "+check x passing");
         assertThat(catalog.tokens).endsWith("new").doesNotContain("agent");
+    }
+
+    @Test
+    void keepsSyncingAfterAReloadHasDroppedTheDefaultToken() throws IOException {
+        tokens.set(AgentToken.DEFAULT, "unsaved");
+        registerWithCheck(tokens.transientDefault());
+        tokens.load(Settings.DEFAULTS);
+        assertThat(tokens.transientDefault()).isEmpty();
+        report("critical");
+        assertThat(catalog.writes).containsExactly("+check x critical");
+        assertThat(catalog.tokens).endsWith("unsaved");
     }
 
     @Test

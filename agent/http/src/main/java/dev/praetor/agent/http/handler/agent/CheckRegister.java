@@ -58,7 +58,7 @@ public record CheckRegister(LocalApi api) implements Handler {
         try {
             require(permissions, definition);
             return LocalApi.emptyAfter(
-                    api.registrar().registerCheck(definition, LocalApi.suppliedToken(request), Origin.API));
+                    api.registrar().registerCheck(definition, api.tokenToStore(request), Origin.API));
         } catch (UnknownServiceException cause) {
             throw new HttpError(404, String.valueOf(cause.getMessage()));
         } catch (DefinitionRejectedException cause) {

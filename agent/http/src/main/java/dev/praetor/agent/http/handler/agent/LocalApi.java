@@ -1,5 +1,6 @@
 package dev.praetor.agent.http.handler.agent;
 
+import dev.praetor.agent.acl.AgentTokens;
 import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.HttpError;
@@ -31,6 +32,7 @@ public record LocalApi(
         NodeIdentity node,
         LocalState state,
         Registrar registrar,
+        AgentTokens tokens,
         ClusterApi cluster,
         Timers timers,
         RandomGenerator random) {
@@ -39,9 +41,13 @@ public record LocalApi(
         return done.map(nothing -> Response.empty());
     }
 
-    /** Returns the token to store with a registration. It omits the agent's default token, which may be rotated. */
-    static String suppliedToken(Request request) {
-        return CommonParameters.suppliedToken(request.parameters(), request::header);
+    /**
+     * Returns the token to store with a registration. The default token is looked up instead, because it may be rotated. It
+     * is stored only if the agent would otherwise forget it.
+     */
+    String tokenToStore(Request request) {
+        String supplied = CommonParameters.suppliedToken(request.parameters(), request::header);
+        return supplied.isEmpty() ? tokens.transientDefault() : supplied;
     }
 
     /** Runs an action with the permissions of the request's token. */

@@ -18,7 +18,7 @@ public record NodeMaintenance(LocalApi api) implements LocalHandler {
         return permissions -> {
             permissions.require(Resource.NODE, Access.WRITE, api.node().name());
             return LocalApi.emptyAfter(api.registrar()
-                    .nodeMaintenance(maintenance.enable(), maintenance.reason(), LocalApi.suppliedToken(request)));
+                    .nodeMaintenance(maintenance.enable(), maintenance.reason(), api.tokenToStore(request)));
         };
     }
 }

@@ -41,7 +41,7 @@ public record ServiceMaintenance(LocalApi api) implements Handler {
             Request request, String id, MaintenanceParameters maintenance, Permissions permissions) {
         LocalWrites.requireServiceWrite(permissions, api.service(id).service().service());
         Reply<Done> change = api.registrar()
-                .serviceMaintenance(id, maintenance.enable(), maintenance.reason(), LocalApi.suppliedToken(request));
+                .serviceMaintenance(id, maintenance.enable(), maintenance.reason(), api.tokenToStore(request));
         if (change == null) {
             throw LocalApi.unknownService(id);
         }

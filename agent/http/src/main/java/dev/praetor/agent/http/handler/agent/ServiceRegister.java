@@ -66,7 +66,7 @@ public record ServiceRegister(LocalApi api) implements Handler {
     private Reply<Response> register(Request request, ServiceDefinition definition) {
         try {
             return LocalApi.emptyAfter(api.registrar()
-                    .registerService(definition, LocalApi.suppliedToken(request), Origin.API, replacesChecks(request)));
+                    .registerService(definition, api.tokenToStore(request), Origin.API, replacesChecks(request)));
         } catch (DefinitionRejectedException cause) {
             throw new HttpError(500, String.valueOf(cause.getMessage()));
         }
