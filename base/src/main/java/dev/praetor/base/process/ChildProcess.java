@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child process that runs a user's command: a script check, a watch handler or the command of a lock. It leads its
- * own process group, so signals to that group do not reach this process, and signals sent from here reach all of its
- * descendants.
+ * A child process that runs a user's command: a script check, a watch handler or the command of a lock. By default it
+ * leads its own process group, so signals to that group do not reach this process. Signals sent from here reach all of
+ * its descendants.
  *
  * <p>The waiting thread forwards its output, and only one thread may wait at a time. Any thread may send signals.
  *
@@ -49,18 +49,37 @@ public final class ChildProcess implements AutoCloseable {
      */
     public static ChildProcess start(List<String> command, Map<String, String> environment, ProcessStreams streams)
             throws IOException {
-        boolean piped = streams instanceof ProcessStreams.Piped;
-        return start(command, environment, streams, piped && NativePipe.isAvailable());
+        return start(command, environment, streams, hasNativePipes(streams));
+    }
+
+    /** Starts a program in this process's group, so that a SIGKILL to the group, which cannot be forwarded, ends both. */
+    public static ChildProcess startInSameGroup(
+            List<String> command, Map<String, String> environment, ProcessStreams streams) throws IOException {
+        return launch(command, environment, streams, hasNativePipes(streams), true);
+    }
+
+    private static boolean hasNativePipes(ProcessStreams streams) {
+        return streams instanceof ProcessStreams.Piped && NativePipe.isAvailable();
     }
 
     static ChildProcess start(
             List<String> command, Map<String, String> environment, ProcessStreams streams, boolean withNativePipes)
             throws IOException {
+        // A program outside the terminal's process group cannot read from it, and a new session has no terminal.
+        boolean shared = streams instanceof ProcessStreams.Inherited && Launcher.hasTerminal();
+        return launch(command, environment, streams, withNativePipes, shared);
+    }
+
+    private static ChildProcess launch(
+            List<String> command,
+            Map<String, String> environment,
+            ProcessStreams streams,
+            boolean withNativePipes,
+            boolean shared)
+            throws IOException {
         if (command.isEmpty() || command.getFirst().isEmpty()) {
             throw new IOException("exec: no command");
         }
-        // A program outside the terminal's process group cannot read from it, and a new session has no terminal.
-        boolean shared = streams instanceof ProcessStreams.Inherited && Launcher.hasTerminal();
         List<String> commandLine = shared ? command : Launcher.grouped(command);
         ProcessBuilder builder = new ProcessBuilder(commandLine);
         builder.environment().putAll(environment);
@@ -152,7 +171,7 @@ public final class ChildProcess implements AutoCloseable {
         return pipe;
     }
 
-    /** The program's process ID, which is also its group's. */
+    /** The program's process ID. */
     public long id() {
         return process.pid();
     }

@@ -12,13 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A program and its descendants while they are being stopped. A process is no longer a descendant once its parent has
- * exited, so members are remembered. On Linux, earlier orphans are found by their session. A program on a terminal shares
+ * exited, so members are remembered. On Linux, earlier orphans are found by their session. A program in our group shares
  * its session with unrelated processes, so its orphans must also have inherited its marker, an environment variable. An
  * orphan that has created its own session is a daemon, and no member. Not thread-safe.
  */
 final class ProcessFamily {
 
     static final String MARKER = "PRAETOR_CHILD_ID";
+
+    /** Another user's process cannot be killed, and may fork forever. */
+    private static final int MAX_KILL_ROUNDS = 10;
 
     private final long leader;
     private final @Nullable String marker;
@@ -49,9 +52,16 @@ final class ProcessFamily {
         return !members.isEmpty();
     }
 
+    /** Searches again after each round, because a member can fork between the search and its death. */
     void kill() {
-        refresh();
-        members.forEach(ProcessHandle::destroyForcibly);
+        Set<ProcessHandle> killed = new LinkedHashSet<>();
+        for (int round = 0; round < MAX_KILL_ROUNDS; round++) {
+            refresh();
+            if (!killed.addAll(members)) {
+                break;
+            }
+            members.forEach(ProcessHandle::destroyForcibly);
+        }
         signalGroup("KILL");
     }
 

@@ -43,13 +43,25 @@ public final class CommandProcess implements AutoCloseable {
     public static CommandProcess start(
             Terminal terminal, List<String> arguments, boolean shell, Map<String, String> environment, Input input)
             throws IOException {
-        List<String> command = shell ? GoExec.shell(terminal.environment(), String.join(" ", arguments)) : arguments;
-        terminal.out().flush();
-        terminal.error().flush();
-        return new CommandProcess(ChildProcess.start(command, environment, streams(terminal, input)));
+        return new CommandProcess(
+                ChildProcess.start(command(terminal, arguments, shell), environment, streams(terminal, input)));
+    }
+
+    /** Like {@link #start}, for a child that must not survive when the command's process group is killed. */
+    public static CommandProcess startInSameGroup(
+            Terminal terminal, List<String> arguments, boolean shell, Map<String, String> environment, Input input)
+            throws IOException {
+        return new CommandProcess(ChildProcess.startInSameGroup(
+                command(terminal, arguments, shell), environment, streams(terminal, input)));
+    }
+
+    private static List<String> command(Terminal terminal, List<String> arguments, boolean shell) {
+        return shell ? GoExec.shell(terminal.environment(), String.join(" ", arguments)) : arguments;
     }
 
     private static ProcessStreams streams(Terminal terminal, Input input) throws IOException {
+        terminal.out().flush();
+        terminal.error().flush();
         boolean inheritsInput = input instanceof Input.Inherit;
         byte[] inputBytes = input instanceof Input.Fixed(byte[] bytes) ? bytes : new byte[0];
         if (terminal.isProcess()) {

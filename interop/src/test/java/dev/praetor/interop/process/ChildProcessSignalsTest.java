@@ -99,7 +99,18 @@ final class ChildProcessSignalsTest {
         assertThat(Files.readString(output)).contains("signal: terminated", "Cleanup succeeded\n");
     }
 
-    /** On a terminal, the job shares its process group with the rest of the pipeline, which must survive. */
+    /** {@code cat} exits only once the job has closed its output too. */
+    @Test
+    void killingTheGroupOfLockEndsItsJob(@TempDir Path work) throws Exception {
+        Path output = work.resolve("output");
+        String job = "kill -s KILL -- -$PPID; while [ -e " + work + " ]; do echo survived; sleep 1; done";
+        Process pipeline = start(
+                output, List.of("sh", "-c", "setsid \"$0\" lock -verbose group \"$1\" | cat", Executable.path(), job));
+        assertThat(pipeline.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(Files.readString(output)).contains("Starting handler").doesNotContain("survived");
+    }
+
+    /** The job shares its process group with the rest of the pipeline, which must survive. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void lockStopsTheCommandsOfAKilledShellBeforeItReleases(boolean terminal, @TempDir Path work) throws Exception {

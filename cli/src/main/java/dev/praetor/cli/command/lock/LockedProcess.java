@@ -48,8 +48,8 @@ final class LockedProcess {
         progress.print("Starting handler");
         CommandProcess child;
         try {
-            child = signals.start(
-                    () -> CommandProcess.start(terminal, arguments, shell, Map.of("CONSUL_LOCK_HELD", "true"), input));
+            child = signals.start(() -> CommandProcess.startInSameGroup(
+                    terminal, arguments, shell, Map.of("CONSUL_LOCK_HELD", "true"), input));
         } catch (IOException e) {
             terminal.error().println("Error starting handler: " + e.getMessage());
             return FAILED;
