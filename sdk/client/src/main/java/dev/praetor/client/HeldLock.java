@@ -25,7 +25,8 @@ public interface HeldLock extends AutoCloseable {
     long fence();
 
     /**
-     * Returns whether this client is still guaranteed to be the only holder.
+     * Returns whether this client still holds the lock. If someone deletes or releases the key, the client takes a
+     * moment to notice.
      *
      * @return {@code false} once the lock is known to be lost, or 15 seconds after the last successful renewal was sent
      */

@@ -13,9 +13,10 @@ import java.util.function.Consumer;
  * }
  * }
  *
- * <p>A holder that cannot reach the cluster loses its lock. The client considers the lock lost 15 seconds after the
- * last renewal, and other clients can acquire it some time later. Guard writes that must be exclusive with
- * {@link Transaction#under} or {@link HeldLock#fence}. Thread-safe.
+ * <p>A holder loses its lock when the key no longer names its session, for example because someone deleted the key.
+ * So does a holder that cannot reach the cluster: it considers the lock lost 15 seconds after the last renewal, and
+ * other clients can acquire it some time later. Guard writes that must be exclusive with {@link Transaction#under} or
+ * {@link HeldLock#fence}. Thread-safe.
  */
 public interface Locks {
 
@@ -24,6 +25,7 @@ public interface Locks {
      *
      * @param key the key that identifies the lock
      * @return the lock; close it to release it
+     * @throws RefusedException if the token lacks a permission, or the servers reject the key
      */
     HeldLock acquire(String key);
 
@@ -33,12 +35,14 @@ public interface Locks {
      * @param key the key that identifies the lock
      * @param timeout the maximum time to wait; zero to try once
      * @return the lock, or empty if the wait timed out
+     * @throws RefusedException if the token lacks a permission, or the servers reject the key
      */
     Optional<HeldLock> tryAcquire(String key, Duration timeout);
 
     /**
      * Takes part in a leader election until the result is closed. The task runs on its own thread while this client is
      * the leader. It is interrupted when leadership is in doubt, and called again the next time this client is elected.
+     * An error, such as a missing permission, is logged, and the candidate keeps trying.
      *
      * {@snippet lang = java :
      * AutoCloseable candidate = client.locks().lead("jobs/leader", lock -> {

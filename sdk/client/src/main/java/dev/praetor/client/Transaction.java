@@ -81,7 +81,8 @@ public interface Transaction {
     /**
      * Commits the transaction if all of its conditions hold.
      *
-     * @return {@code true} if it was committed, {@code false} if nothing was written
+     * @return {@code true} if it was committed, {@code false} if a condition does not hold and nothing was written
+     * @throws RefusedException if it fails for another reason, such as a missing permission
      */
     boolean tryCommit();
 }

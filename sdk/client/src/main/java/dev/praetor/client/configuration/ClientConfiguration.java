@@ -177,7 +177,7 @@ public final class ClientConfiguration implements Configuration {
             }
             ClientTransaction transaction = new ClientTransaction(cluster);
             operations.forEach(transaction::add);
-            if (transaction.commitUnlessModified()) {
+            if (transaction.tryCommit()) {
                 return;
             }
         }

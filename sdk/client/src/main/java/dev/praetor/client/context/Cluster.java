@@ -201,7 +201,13 @@ public record Cluster(
 
     /** Watches the result of a read without the last known data, so that every value comes from an agent. */
     public <T> LiveWatch<T> watchUncached(Request read, Visibility visibility, Decoder<T> decoder) {
-        return start(WatchQuery.forRead(inDatacenter(read)).uncached(), listeners, visibility, decoder, null);
+        return watchUncached(read, listeners, visibility, decoder);
+    }
+
+    /** Like {@link #watchUncached(Request, Visibility, Decoder)}, with another executor for the listeners. */
+    public <T> LiveWatch<T> watchUncached(
+            Request read, Executor listenerExecutor, Visibility visibility, Decoder<T> decoder) {
+        return start(WatchQuery.forRead(inDatacenter(read)).uncached(), listenerExecutor, visibility, decoder, null);
     }
 
     private <T> LiveWatch<T> start(

@@ -18,7 +18,14 @@ enum AgentError {
             + " locally)"),
     /** No server could resolve the token, so the agent applied its ACL down policy. The request had no effect. */
     ACL_UNAVAILABLE("Permission denied: token with AccessorID 'primary-dc-down' "),
-    STALE_INDEX("(?s)failed to (set|delete) key \".*\", index is stale$"),
+    /** A transaction's condition does not hold, or its lock is taken. */
+    CONFLICT(
+            "(?s)failed to (set|delete) key \".*\", index is stale$",
+            "failed (index|session) check for key \"",
+            "failed to check (index|session), key \".*\" doesn't exist$",
+            "failed to lock key \".*\"(, lock is already held| due to lock delay)$"),
+    INVALID_SESSION("invalid session \""),
+    PERMISSION_DENIED("Permission denied"),
     INVALID_FILTER("(?i)(failed to|could not) create boolean expression", "Selector ", "error finding value"),
     /** The servers were unreachable, busy or changing leaders. */
     UNAVAILABLE(

@@ -128,13 +128,31 @@ public record AgentResponse(int status, Map<String, String> headers, byte[] body
 
     /** Classifies the message of an error response, or the first error of a transaction. */
     AgentError error() {
-        List<Fields> errors = status == 409 ? Fields.of(json()).objects("Errors") : List.of();
-        return AgentError.parse(errors.isEmpty() ? excerpt() : errors.get(0).text("What"));
+        return errors().get(0);
     }
 
-    /** Returns whether a transaction failed because a key was modified. */
-    public boolean isIndexConflict() {
-        return status == 409 && error() == AgentError.STALE_INDEX;
+    private List<AgentError> errors() {
+        List<Fields> errors = status == 409 ? Fields.of(json()).objects("Errors") : List.of();
+        return errors.isEmpty()
+                ? List.of(AgentError.parse(excerpt()))
+                : errors.stream()
+                        .map(error -> AgentError.parse(error.text("What")))
+                        .toList();
+    }
+
+    /** Returns whether a transaction failed only because of other writers. Denials and invalid writes get 409 too. */
+    public boolean isConflict() {
+        return status == 409 && errors().stream().allMatch(AgentError.CONFLICT::equals);
+    }
+
+    /** Returns whether a transaction failed because the token lacks a permission. */
+    public boolean isDeniedTransaction() {
+        return status == 409 && errors().contains(AgentError.PERMISSION_DENIED);
+    }
+
+    /** Returns whether a transaction failed because its session has ended. */
+    public boolean isInvalidSession() {
+        return status == 409 && error() == AgentError.INVALID_SESSION;
     }
 
     /** Returns whether the request was denied only because no server could resolve its token. */

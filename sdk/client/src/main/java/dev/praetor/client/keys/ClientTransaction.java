@@ -66,29 +66,33 @@ public final class ClientTransaction implements Transaction {
 
     @Override
     public void commit() {
-        requireCommitted(send());
-    }
-
-    /** Commits, and returns false if a check-and-set failed. Throws for any other error, such as a missing permission. */
-    public boolean commitUnlessModified() {
         AgentResponse response = send();
-        if (response.isIndexConflict()) {
-            return false;
-        }
-        requireCommitted(response);
-        return true;
-    }
-
-    private void requireCommitted(AgentResponse response) {
-        if (response.status() == 409) {
-            throw new RefusedException(
-                    "Nothing was written: " + describeErrors(response) + ". Read the changed keys again and retry.");
+        if (!isCommitted(operations, response)) {
+            throw refused(operations, response, " Read the changed keys again and retry.");
         }
     }
 
     @Override
     public boolean tryCommit() {
-        return send().status() != 409;
+        return isCommitted(operations, send());
+    }
+
+    /**
+     * Interprets the response to a transaction.
+     *
+     * @return false if a condition does not hold or a lock is taken
+     * @throws RefusedException for any other error, such as a missing permission
+     */
+    public static boolean isCommitted(List<Operation> operations, AgentResponse response) {
+        if (response.status() == 409 && !response.isConflict()) {
+            String advice = response.isDeniedTransaction() ? " Use an ACL token with the required permissions." : "";
+            throw refused(operations, response, advice);
+        }
+        return response.status() == 200;
+    }
+
+    private static RefusedException refused(List<Operation> operations, AgentResponse response, String advice) {
+        return new RefusedException("Nothing was written: " + describeErrors(operations, response) + "." + advice);
     }
 
     /** Returns a response with status 200, or 409 if the transaction was rolled back. */
@@ -124,14 +128,14 @@ public final class ClientTransaction implements Transaction {
         return response;
     }
 
-    private String describeErrors(AgentResponse response) {
+    private static String describeErrors(List<Operation> operations, AgentResponse response) {
         Object errors = response.json() instanceof Map<?, ?> fields ? fields.get("Errors") : null;
         return errors instanceof List<?> all
-                ? all.stream().map(this::describeError).collect(Collectors.joining("; "))
+                ? all.stream().map(error -> describeError(operations, error)).collect(Collectors.joining("; "))
                 : response.text();
     }
 
-    private String describeError(@Nullable Object error) {
+    private static String describeError(List<Operation> operations, @Nullable Object error) {
         if (error instanceof Map<?, ?> fields && fields.get("OpIndex") instanceof BigDecimal number) {
             return operations.get(number.intValue()).description() + " (" + fields.get("What") + ")";
         }

@@ -15,6 +15,9 @@ import java.util.Map;
  */
 public record Operation(String description, Map<String, Object> tree) {
 
+    /** The flags with which Consul's clients mark a lock. They reject a key that has other flags. */
+    public static final long LOCK_FLAGS = 3304740253564472344L;
+
     private static Operation of(String description, String verb, String key, Map<String, ?> extraFields) {
         Map<String, Object> fields = new LinkedHashMap<>(Map.of("Verb", verb, "Key", key));
         fields.putAll(extraFields);
@@ -59,7 +62,7 @@ public record Operation(String description, Map<String, Object> tree) {
 
     /** Acquires the key's lock. Also succeeds if the session already holds it. */
     public static Operation lock(String key, String session) {
-        return of("lock", "lock", key, Map.of("Session", session));
+        return of("lock", "lock", key, Map.of("Session", session, "Flags", LOCK_FLAGS));
     }
 
     String key() {

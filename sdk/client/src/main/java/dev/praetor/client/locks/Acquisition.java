@@ -1,17 +1,15 @@
 package dev.praetor.client.locks;
 
 import dev.praetor.client.EndedException;
+import dev.praetor.client.RefusedException;
 import dev.praetor.client.UncertainException;
+import dev.praetor.client.Watch;
 import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.AgentResponse;
 import dev.praetor.client.http.Calls;
-import dev.praetor.client.http.Request;
 import dev.praetor.client.keys.ClientTransaction;
 import dev.praetor.client.keys.Entry;
-import dev.praetor.client.keys.KeyPath;
 import dev.praetor.client.keys.Operation;
-import dev.praetor.client.watch.LiveWatch;
-import dev.praetor.client.watch.Visibility;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +25,9 @@ final class Acquisition implements AutoCloseable {
     /** A free lock is polled, because it stays unavailable for the lock delay after its holder dies. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
+    /** Stands for the holder when the watch is rejected. Another attempt then throws, unless the cause has passed. */
+    private static final String UNKNOWN = "unknown";
+
     private final Cluster cluster;
     private final String key;
     private final Duration timeout;
@@ -36,7 +37,7 @@ final class Acquisition implements AutoCloseable {
     private final BlockingQueue<String> holders = new LinkedBlockingQueue<>();
 
     private boolean free;
-    private @Nullable LiveWatch<String> watch;
+    private @Nullable Watch<String> watch;
     private @Nullable Session session;
 
     Acquisition(Cluster cluster, String key, Duration timeout) {
@@ -84,19 +85,21 @@ final class Acquisition implements AutoCloseable {
     private Optional<ClientLock> tryOnce() {
         Session activeSession = session == null || !session.isAlive() ? Session.create(cluster) : session;
         session = activeSession;
-        AgentResponse response = ClientTransaction.send(cluster, List.of(Operation.lock(key, activeSession.id())));
-        if (response.status() == 409) {
-            return Optional.empty();
-        }
-        if (!activeSession.isAlive()) {
+        List<Operation> lock = List.of(Operation.lock(key, activeSession.id()));
+        AgentResponse response = ClientTransaction.send(cluster, lock);
+        if (response.isInvalidSession() || response.status() == 200 && !activeSession.isAlive()) {
             throw new UncertainException(
                     "The session for the lock " + key + " expired while acquiring it. Retry later.");
+        }
+        if (!ClientTransaction.isCommitted(lock, response)) {
+            return Optional.empty();
         }
         // Until the session is handed over, close() ends it if this fails.
         long fence = fence(response);
         session = null;
         Duration waited = cluster.agents().thread().since(startedAt);
         cluster.metrics().report(metrics -> metrics.lockAcquired(key, waited));
+        KeyMonitor.start(cluster, key, activeSession);
         return Optional.of(new ClientLock(cluster, key, fence, activeSession));
     }
 
@@ -114,10 +117,11 @@ final class Acquisition implements AutoCloseable {
     /** Waits until another attempt could succeed. Returns false on timeout. */
     private boolean awaitOpportunity() {
         if (watch == null) {
-            Request read = Request.get(KeyPath.of(key));
-            watch = cluster.watch(
-                    read, Runnable::run, Visibility.UNFILTERED, (response, warnings) -> holder(response), null);
-            watch.onChange(holders::add);
+            watch = KeyMonitor.watchHolder(cluster, key).onChange(holders::add).onProblem(problem -> {
+                if (problem instanceof RefusedException) {
+                    holders.add(UNKNOWN);
+                }
+            });
         }
         while (true) {
             Duration remaining = timeout.minus(cluster.agents().thread().since(startedAt));
@@ -125,16 +129,15 @@ final class Acquisition implements AutoCloseable {
                 return false;
             }
             String holder = pollHolder(free && remaining.compareTo(RETRY_DELAY) > 0 ? RETRY_DELAY : remaining);
+            if (UNKNOWN.equals(holder)) {
+                return true;
+            }
             boolean retry = free && holder == null;
             free = holder == null ? free : holder.isEmpty();
             if (retry || holder != null && free) {
                 return true;
             }
         }
-    }
-
-    private static String holder(AgentResponse response) {
-        return Entry.parseAll(response).stream().map(Entry::session).findFirst().orElse("");
     }
 
     private @Nullable String pollHolder(Duration maxWait) {

@@ -20,6 +20,9 @@ final class Candidate implements AutoCloseable {
     /** Gives other candidates a chance after this one has led, and the cluster time to recover after a failure. */
     private static final Duration ELECTION_DELAY = Duration.ofSeconds(1);
 
+    /** Each attempt creates a session, and an error such as a missing permission lasts until someone fixes it. */
+    private static final Duration REJECTED_DELAY = Duration.ofSeconds(5);
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Supplier<ClientLock> election;
@@ -50,9 +53,12 @@ final class Candidate implements AutoCloseable {
             thread = Thread.currentThread();
         }
         boolean unavailable = false;
+        String lastFailure = "";
         while (!isClosed()) {
+            boolean repeated = false;
             try (ClientLock lock = election.get()) {
                 unavailable = false;
+                lastFailure = "";
                 lead(lock);
             } catch (UnreachableException | UncertainException outage) {
                 LOG.log(
@@ -60,14 +66,16 @@ final class Candidate implements AutoCloseable {
                         "leader election is waiting for the cluster: " + outage.getMessage());
                 unavailable = true;
             } catch (RuntimeException failure) {
+                repeated = failure.toString().equals(lastFailure);
+                lastFailure = failure.toString();
                 if (!isClosed()) {
                     LOG.log(
-                            System.Logger.Level.WARNING,
+                            repeated ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
                             "leader election or the leader's task failed; retrying",
                             failure);
                 }
             }
-            pause();
+            pause(repeated ? REJECTED_DELAY : ELECTION_DELAY);
         }
         ended.complete(true);
     }
@@ -101,9 +109,9 @@ final class Candidate implements AutoCloseable {
         return closed || clientClosed.getAsBoolean();
     }
 
-    private static void pause() {
+    private static void pause(Duration delay) {
         try {
-            Thread.sleep(ELECTION_DELAY.toMillis());
+            Thread.sleep(delay.toMillis());
         } catch (InterruptedException closing) {
             // The loop checks whether the candidate is closed.
         }

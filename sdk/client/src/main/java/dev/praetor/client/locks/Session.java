@@ -7,6 +7,7 @@ import dev.praetor.client.http.Futures;
 import dev.praetor.client.http.Request;
 import dev.praetor.client.http.RetryPolicy;
 import dev.praetor.client.keys.KeyPath;
+import dev.praetor.client.keys.Operation;
 import dev.praetor.client.time.ClientThread;
 import java.time.Duration;
 import java.util.List;
@@ -26,12 +27,15 @@ import java.util.concurrent.CompletableFuture;
  */
 final class Session {
 
-    private static final Duration TTL = Duration.ofSeconds(15);
+    static final Duration TTL = Duration.ofSeconds(15);
     private static final Duration RENEW_INTERVAL = Duration.ofSeconds(5);
     private static final Duration RETRY_AFTER_SILENCE = Duration.ofSeconds(2);
     private static final Duration RETRY_AFTER_ERROR = Duration.ofMillis(500);
     private static final String SETTINGS =
-            "{\"Name\":\"praetor-client\",\"TTL\":\"15s\",\"LockDelay\":\"15s\",\"Behavior\":\"release\"}";
+            "\"Name\":\"praetor-client\",\"TTL\":\"15s\",\"LockDelay\":\"15s\",\"Behavior\":\"release\"";
+
+    /** A client that can renew through another agent must not depend on the health of the first. */
+    private static final String NO_NODE_CHECK = ",\"Checks\":[],\"NodeChecks\":[]";
 
     private final Cluster cluster;
     private final ClientThread thread;
@@ -50,8 +54,9 @@ final class Session {
     /** Creates a session, blocking until the cluster responds. */
     static Session create(Cluster cluster) {
         long now = cluster.agents().thread().nanoTime();
+        String body = "{" + SETTINGS + (cluster.agents().addresses().size() > 1 ? NO_NODE_CHECK : "") + "}";
         // Safe to retry: a session whose response was lost holds nothing, and expires on its own.
-        AgentResponse response = cluster.call(Request.put("/v1/session/create", SETTINGS), RetryPolicy.ALWAYS);
+        AgentResponse response = cluster.call(Request.put("/v1/session/create", body), RetryPolicy.ALWAYS);
         if (!(response.json() instanceof Map<?, ?> fields && fields.get("ID") instanceof String id)) {
             throw response.toUnreadableException();
         }
@@ -74,6 +79,11 @@ final class Session {
     /** Runs a task when the session expires, or immediately if it already has. */
     void onExpiry(Runnable task) {
         Futures.whenDone(expired, (ignored, failure) -> task.run());
+    }
+
+    /** Stops renewing the session and reports its end, without telling the servers. */
+    void expire() {
+        expired.complete(true);
     }
 
     private Duration remainingTtl() {
@@ -120,7 +130,7 @@ final class Session {
                     if (response != null && response.status() == 200 && response.json() instanceof List) {
                         renewed(address, sentAt);
                     } else if (response != null && isUnknownSession(response)) {
-                        expired.complete(true);
+                        expire();
                     } else if (retry.equals(nextRenewal)) {
                         retryLater(RETRY_AFTER_ERROR, address);
                     }
@@ -147,7 +157,7 @@ final class Session {
 
     private void checkExpiry() {
         if (remainingTtl().compareTo(Duration.ZERO) <= 0) {
-            expired.complete(true);
+            expire();
         } else if (!expired.isDone()) {
             scheduleExpiryCheck();
         }
@@ -159,7 +169,9 @@ final class Session {
      */
     CompletableFuture<Boolean> releaseAndDestroy(String key) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        Request release = cluster.inDatacenter(Request.put(KeyPath.of(key), "").with("release", id));
+        Request release = cluster.inDatacenter(Request.put(KeyPath.of(key), "")
+                .with("flags", Long.toString(Operation.LOCK_FLAGS))
+                .with("release", id));
         Futures.whenDone(
                 cluster.calls().begin(release, RetryPolicy.ALWAYS),
                 (response, failure) -> Futures.whenDone(destroy(), (ended, lost) -> done.complete(true)));
@@ -168,7 +180,7 @@ final class Session {
 
     /** Stops renewing the session and starts destroying it. A lock that was released first is available immediately. */
     CompletableFuture<AgentResponse> destroy() {
-        expired.complete(true);
+        expire();
         return cluster.calls()
                 .begin(cluster.inDatacenter(Request.put("/v1/session/destroy/" + id, "")), RetryPolicy.ALWAYS);
     }

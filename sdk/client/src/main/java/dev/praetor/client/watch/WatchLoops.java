@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public final class WatchLoops implements AutoCloseable {
     /** The number of watches that triggers a warning. By default an agent allows 200 connections per client address. */
     private static final int WARNING_THRESHOLD = 100;
 
+    private static final int MAX_OPTIONAL_WATCHES = 32;
+
+    private final Semaphore optionalWatches = new Semaphore(MAX_OPTIONAL_WATCHES);
     private final Agents agents;
     private final LastKnown lastKnown;
     private final RandomGenerator random;
@@ -89,6 +93,11 @@ public final class WatchLoops implements AutoCloseable {
                 }
             });
         }
+    }
+
+    /** Returns the permits for watches that only speed up polling, and must not use up the agent's connections. */
+    public Semaphore optionalWatches() {
+        return optionalWatches;
     }
 
     /** Subscribes a listener to a query, starting a loop if necessary. */

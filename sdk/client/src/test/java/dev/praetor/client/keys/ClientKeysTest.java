@@ -259,11 +259,14 @@ final class ClientKeysTest {
                         "\"Index\":7",
                         "\"Verb\":\"delete\"");
         request.respond(
-                409, "", "{\"Results\":null,\"Errors\":[{\"OpIndex\":1,\"What\":\"current modify index is 8\"}]}");
+                409,
+                "",
+                "{\"Results\":null,\"Errors\":[{\"OpIndex\":1,\"What\":\"failed index check for key"
+                        + " \\\"app/pool\\\"\"}]}");
         assertThat(failure(call))
                 .isInstanceOf(RefusedException.class)
-                .hasMessage("Nothing was written: unchanged app/pool (current modify index is 8). Read the changed keys"
-                        + " again and retry.");
+                .hasMessage("Nothing was written: unchanged app/pool (failed index check for key \"app/pool\")."
+                        + " Read the changed keys again and retry.");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.client.HeldLock;
+import dev.praetor.client.context.Cluster;
 import dev.praetor.client.http.ClientFixture;
 import dev.praetor.client.http.ScriptedServer;
 import dev.praetor.client.http.ScriptedServer.ReceivedRequest;
@@ -40,12 +41,26 @@ final class SessionTest {
         return acquired.join();
     }
 
+    /** Returns a lock whose only timers are those of its session. */
+    private HeldLock lockWithoutMonitor() throws InterruptedException {
+        Cluster cluster = ((ClientLocks) fixture.client.locks()).cluster();
+        CompletableFuture<Session> session = fixture.callAsync(() -> Session.create(cluster));
+        nextWrite().respond(200, "", "{\"ID\":\"s1\"}");
+        return new ClientLock(cluster, "job", 42, session.join());
+    }
+
+    /** Skips the reads of the lock's key. */
+    private ReceivedRequest nextWrite() throws InterruptedException {
+        ReceivedRequest request = fixture.server.next();
+        return request.method().equals("GET") ? nextWrite() : request;
+    }
+
     /** Responds to the session creation and grants the lock. */
     private void grant() throws InterruptedException {
-        ReceivedRequest session = fixture.server.next();
+        ReceivedRequest session = nextWrite();
         assertThat(session.method() + " " + session.target()).isEqualTo("PUT /v1/session/create");
         session.respond(200, "", "{\"ID\":\"s1\"}");
-        ReceivedRequest lock = fixture.server.next();
+        ReceivedRequest lock = nextWrite();
         assertThat(lock.target() + " " + lock.body())
                 .startsWith("/v1/txn ")
                 .contains("\"Verb\":\"lock\"", "\"Session\":\"s1\"");
@@ -57,19 +72,18 @@ final class SessionTest {
 
     @Test
     void lockExpiresFifteenSecondsAfterLastRenewal() throws InterruptedException {
-        HeldLock lock = acquireLock();
+        HeldLock lock = lockWithoutMonitor();
         CountDownLatch lost = new CountDownLatch(1);
         lock.onLost(lost::countDown);
-        assertThat(lock.fence()).isEqualTo(42);
         fixture.thread.advance(Duration.ofSeconds(5));
-        ReceivedRequest renewal = fixture.server.next();
+        ReceivedRequest renewal = nextWrite();
         assertThat(renewal.target()).isEqualTo("/v1/session/renew/s1");
         // The response takes 4 seconds, which do not extend the session.
         fixture.thread.advance(Duration.ofSeconds(4));
         renewal.respond(200, "", "[]");
         // The renewal after this one is due at 10 seconds, before the next retry.
         await().until(() -> fixture.thread.isDueWithin(Duration.ofSeconds(1)));
-        ReceivedRequest unanswered = fixture.server.next();
+        ReceivedRequest unanswered = nextWrite();
         fixture.thread.advance(Duration.ofSeconds(10));
         unanswered.awaitClosed();
         assertThat(lock.isHeld()).isTrue();
@@ -81,15 +95,15 @@ final class SessionTest {
     @ParameterizedTest
     @ValueSource(ints = {403, 404, 500})
     void renewalsContinueUntilTheDeadline(int status) throws InterruptedException {
-        HeldLock lock = acquireLock();
+        HeldLock lock = lockWithoutMonitor();
         Duration retry = Duration.ofMillis(500);
         fixture.thread.advance(Duration.ofSeconds(5));
         for (int failures = 0; failures < 18; failures++) {
-            fixture.server.next().respond(status, "", "error");
+            nextWrite().respond(status, "", "error");
             await().pollInterval(Duration.ofMillis(2)).until(() -> fixture.thread.isDueWithin(retry));
             fixture.thread.advance(retry);
         }
-        assertThat(fixture.server.next().target()).isEqualTo("/v1/session/renew/s1");
+        assertThat(nextWrite().target()).isEqualTo("/v1/session/renew/s1");
         assertThat(lock.isHeld()).isTrue();
     }
 
@@ -97,7 +111,7 @@ final class SessionTest {
     void renewalMovesOnFromASilentAgent() throws InterruptedException {
         fixture.close();
         fixture = new ClientFixture(second);
-        HeldLock lock = acquireLock();
+        HeldLock lock = lockWithoutMonitor();
         fixture.thread.advance(Duration.ofSeconds(7));
         second.next().respond(200, "", "[]");
         await().until(() -> !fixture.thread.isDueWithin(Duration.ofSeconds(2)));
@@ -109,16 +123,28 @@ final class SessionTest {
     void uncertainAcquisitionEndsItsSessionAndStartsOver() throws InterruptedException {
         CompletableFuture<HeldLock> acquired =
                 fixture.callAsync(() -> fixture.client.locks().acquire("job"));
-        fixture.server.next().respond(200, "", "{\"ID\":\"s0\"}");
-        fixture.server.next().disconnect();
+        nextWrite().respond(200, "", "{\"ID\":\"s0\"}");
+        nextWrite().disconnect();
+        confirmRelease("s0");
+        grant();
+        assertThat(acquired.join().session()).isEqualTo("s1");
+        assertThat(acquired.join().fence()).isEqualTo(42);
+    }
+
+    @Test
+    void acquisitionReplacesASessionThatHasEnded() throws InterruptedException {
+        CompletableFuture<HeldLock> acquired =
+                fixture.callAsync(() -> fixture.client.locks().acquire("job"));
+        nextWrite().respond(200, "", "{\"ID\":\"s0\"}");
+        nextWrite().respond(409, "", "{\"Errors\":[{\"OpIndex\":0,\"What\":\"invalid session \\\"s0\\\"\"}]}");
         confirmRelease("s0");
         grant();
         assertThat(acquired.join().session()).isEqualTo("s1");
     }
 
     private void confirmRelease(String session) throws InterruptedException {
-        for (String target : List.of("/v1/kv/job?release=", "/v1/session/destroy/")) {
-            ReceivedRequest request = fixture.server.next();
+        for (String target : List.of("/v1/kv/job?flags=3304740253564472344&release=", "/v1/session/destroy/")) {
+            ReceivedRequest request = nextWrite();
             assertThat(request.target()).isEqualTo(target + session);
             request.respond(200, "", "true");
         }
@@ -165,7 +191,7 @@ final class SessionTest {
         CountDownLatch lost = new CountDownLatch(1);
         lock.onLost(lost::countDown);
         fixture.thread.advance(Duration.ofSeconds(5));
-        fixture.server.next().respond(404, "", "Session id 's1' not found");
+        nextWrite().respond(404, "", "Session id 's1' not found");
         assertThat(lost.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(lock.isHeld()).isFalse();
     }
@@ -185,12 +211,12 @@ final class SessionTest {
         grant();
         assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("leads");
         fixture.thread.advance(Duration.ofSeconds(5));
-        fixture.server.next().respond(404, "", "Session id 's1' not found");
+        nextWrite().respond(404, "", "Session id 's1' not found");
         assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("held: false");
-        ReceivedRequest release = fixture.server.next();
-        assertThat(release.target()).isEqualTo("/v1/kv/job?release=s1");
+        ReceivedRequest release = nextWrite();
+        assertThat(release.target()).isEqualTo("/v1/kv/job?flags=3304740253564472344&release=s1");
         release.respond(200, "", "false");
-        fixture.server.next().respond(200, "", "true");
+        nextWrite().respond(200, "", "true");
         grant();
         assertThat(notified.poll(60, TimeUnit.SECONDS)).isEqualTo("leads");
         fixture.server.close();
