@@ -26,6 +26,7 @@ final class SecuredAgent implements AutoCloseable {
         ExternalProgram.run(directory, Map.of(), executable, "tls", "cert", "create", "-server");
         String settings = """
             enable_script_checks = true
+            limits { http_max_conns_per_client = 1000 }
             node_meta { zone = "a" }
             ports { https = %d }
             tls { https { ca_file = "%s", cert_file = "%s", key_file = "%s", verify_incoming = true } }

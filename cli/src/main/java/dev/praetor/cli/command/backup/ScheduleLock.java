@@ -4,6 +4,8 @@ import dev.praetor.base.go.GoQuote;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.Target;
+import dev.praetor.cli.command.DeniedReads;
+import dev.praetor.cli.command.LockKey;
 import dev.praetor.cli.command.RenewedSession;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.model.backup.BackupReportCodec;
@@ -23,11 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScheduleLock {
 
-    /** The flags with which Consul's clients mark a lock. */
-    private static final String FLAGS = "3304740253564472344";
-
     private final String key;
     private final RenewedSession.Context sessions;
+    private final DeniedReads denials;
     private CompletableFuture<Void> loss = CompletableFuture.completedFuture(null);
     private @Nullable RenewedSession session;
     private byte[] value = new byte[0];
@@ -35,12 +35,13 @@ final class ScheduleLock {
     ScheduleLock(RenewedSession.Context sessions, String key) {
         this.sessions = sessions;
         this.key = key;
+        this.denials = new DeniedReads(sessions.clock());
     }
 
     /** Acquires the lock if it is free, without waiting. */
     boolean tryAcquire() throws ClientException {
         Map<String, @Nullable Object> entry = read();
-        if (!entry.isEmpty() && !Fields.number(entry, "Flags").equals(FLAGS)) {
+        if (!entry.isEmpty() && !LockKey.matches(entry)) {
             throw new ClientException(
                     "the key " + GoQuote.quote(key) + " exists and is not a lock; choose another lock_key");
         }
@@ -67,9 +68,17 @@ final class ScheduleLock {
     }
 
     boolean isHeld() throws ClientException {
-        return session != null
-                && !loss.isDone()
-                && Fields.text(read(), "Session").equals(session.id());
+        if (session == null || loss.isDone()) {
+            return false;
+        }
+        try {
+            return Fields.text(read(), "Session").equals(session.id());
+        } catch (ClientException failure) {
+            if (denials.isLostAfter(failure.status())) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     /** Returns the status that the previous holder stored, or nothing if the value is not a status. */
@@ -103,16 +112,18 @@ final class ScheduleLock {
 
     private Map<String, @Nullable Object> read() throws ClientException {
         AgentResponse response = sessions.agent().get().get(new Target("/v1/kv/" + key));
-        return response.status() == 404
+        Map<String, @Nullable Object> entry = response.status() == 404
                 ? Map.of()
                 : response.objects().stream().findFirst().orElse(Map.of());
+        denials.reset();
+        return entry;
     }
 
     private boolean write(String operation) throws ClientException {
         if (session == null) {
             return false;
         }
-        Target target = new Target("/v1/kv/" + key).with("flags", FLAGS).with(operation, session.id());
+        Target target = new Target("/v1/kv/" + key).with("flags", LockKey.FLAGS).with(operation, session.id());
         return Boolean.TRUE.equals(sessions.agent().get().put(target, value).json());
     }
 

@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.lock;
 
+import dev.praetor.cli.command.DeniedReads;
 import dev.praetor.cli.command.RenewedSession;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One use of a lock: acquire, monitor, release and destroy, in that order.
  *
- * <p>Errors do not end a lock. It is lost when the servers say so, or when its {@link RenewedSession} is no longer
- * confirmed. Counted from the last successful renewal, the job gets SIGTERM after 15 seconds and SIGKILL after 20, and
- * the lock delay keeps the next holder out for at least 22.
+ * <p>A single error does not end a lock. It is lost when the servers say so, after lasting {@link DeniedReads}, or when
+ * its {@link RenewedSession} is no longer confirmed.
+ *
+ * <p>Counted from the last successful renewal, the job gets SIGTERM after 15 seconds and SIGKILL after 20, and the lock
+ * delay keeps the next holder out for at least 22.
  */
 abstract class HeldLock {
 
@@ -110,7 +113,7 @@ abstract class HeldLock {
                     result = queryUntilSuccess(result.index());
                 }
             } catch (LockException | InterruptedException over) {
-                // The key is no longer a lock, or the session has ended.
+                // The key is no longer a lock or cannot be read, or the session has ended.
             } finally {
                 loss.complete(null);
             }
@@ -118,11 +121,15 @@ abstract class HeldLock {
         return loss.thenRun(monitor::interrupt);
     }
 
-    private LockStore.QueryResult queryUntilSuccess(String firstIndex) throws InterruptedException {
+    private LockStore.QueryResult queryUntilSuccess(String firstIndex) throws LockException, InterruptedException {
+        DeniedReads denials = new DeniedReads(store.clock());
         for (String index = firstIndex; ; index = "") {
             try {
                 return query(new LockStore.QueryOptions(index, "", true));
             } catch (LockException failure) {
+                if (denials.isLostAfter(failure.status())) {
+                    throw failure;
+                }
                 Thread.sleep(RETRY_DELAY);
             }
         }

@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.lock;
 
 import dev.praetor.base.go.GoBase64;
+import dev.praetor.cli.command.LockKey;
 import dev.praetor.cli.format.Fields;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param flags an unsigned decimal number
  * @param session the holder, or empty if the key is not locked
  * @param modifyIndex an unsigned decimal number
+ * @param isMutex whether the key may be used as a lock with a single holder
  */
-record LockEntry(String key, String flags, String session, byte[] value, String modifyIndex) {
+record LockEntry(String key, String flags, String session, byte[] value, String modifyIndex, boolean isMutex) {
 
     static LockEntry of(Map<String, @Nullable Object> fields) {
         return new LockEntry(
@@ -20,6 +22,7 @@ record LockEntry(String key, String flags, String session, byte[] value, String 
                 Fields.number(fields, "Flags"),
                 Fields.text(fields, "Session"),
                 GoBase64.decode(Fields.text(fields, "Value")).bytes(),
-                Fields.number(fields, "ModifyIndex"));
+                Fields.number(fields, "ModifyIndex"),
+                LockKey.matches(fields));
     }
 }

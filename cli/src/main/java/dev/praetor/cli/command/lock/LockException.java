@@ -8,15 +8,23 @@ final class LockException extends Exception {
     private static final long serialVersionUID = 1;
 
     private final boolean temporary;
+    private final int status;
 
     LockException(String message) {
         super(message, null, false, false);
         temporary = false;
+        status = 0;
     }
 
     LockException(String prefix, ClientException failure) {
         super(prefix + failure.getMessage(), null, false, false);
         temporary = failure.status() == 0 || failure.status() == 429 || failure.status() >= 500;
+        status = failure.status();
+    }
+
+    /** Returns the HTTP status of the failed request, or 0 if there is none. */
+    int status() {
+        return status;
     }
 
     /** Returns whether the agent or the servers were unavailable. */

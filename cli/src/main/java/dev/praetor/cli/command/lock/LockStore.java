@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.lock;
 
+import dev.praetor.base.time.Clock;
 import dev.praetor.cli.client.AgentResponse;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ConsulClient;
@@ -21,6 +22,10 @@ final class LockStore {
         this.agent = sessions.agent().get();
         this.scope = sessions.scope();
         this.sessions = sessions;
+    }
+
+    Clock clock() {
+        return sessions.clock();
     }
 
     /** Entries and the index at which they were read. */

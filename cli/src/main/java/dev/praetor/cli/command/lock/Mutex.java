@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.lock;
 
+import dev.praetor.cli.command.LockKey;
 import java.time.Duration;
 import java.util.Map;
 
@@ -9,7 +10,7 @@ import java.util.Map;
  */
 final class Mutex extends HeldLock {
 
-    static final String FLAGS = "3304740253564472344";
+    static final String FLAGS = LockKey.FLAGS;
 
     private final String key;
 
@@ -39,7 +40,7 @@ final class Mutex extends HeldLock {
                 continue;
             }
             LockEntry entry = result.first();
-            if (entry != null && !entry.flags().equals(FLAGS)) {
+            if (entry != null && !entry.isMutex()) {
                 throw new LockException("Existing key does not match lock use");
             }
             if (entry != null && entry.session().equals(id)) {
@@ -81,7 +82,7 @@ final class Mutex extends HeldLock {
         if (entry == null) {
             return true;
         }
-        if (!entry.flags().equals(FLAGS)) {
+        if (!entry.isMutex()) {
             throw new LockException("Existing key does not match lock use");
         }
         if (!entry.session().isEmpty()) {

@@ -55,6 +55,12 @@ final class Semaphore extends HeldLock {
                 index = "";
                 continue;
             }
+            if (result.entries().stream().noneMatch(entry -> entry.session().equals(id))) {
+                // Without its key, this contender would be a dead holder from the start. If ACLs hide it, this throws.
+                contend(id);
+                index = result.index();
+                continue;
+            }
             SemaphoreContents contents = contents(result);
             if (contents.limit() != limit) {
                 throw new LockException(

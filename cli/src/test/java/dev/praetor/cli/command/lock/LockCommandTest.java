@@ -138,6 +138,13 @@ class LockCommandTest {
     }
 
     @Test
+    void rejectsAnEmptyKeyThatWasNeverALock() {
+        agent.put("/v1/kv/a/plain/.lock", "");
+        assertThat(lock("a/plain", "true").error())
+                .isEqualTo("Lock acquisition failed: Existing key does not match lock use\n");
+    }
+
+    @Test
     void terminatesTheChildWhenTheLockIsLost() {
         Run run = begin(
                 "-verbose",

@@ -60,7 +60,7 @@ class SemaphoreContentsTest {
 
     @Test
     void prunesDeadHolders() {
-        LockEntry alive = new LockEntry("p/a", "0", "a", new byte[0], "1");
+        LockEntry alive = new LockEntry("p/a", "0", "a", new byte[0], "1", false);
         SemaphoreContents contents = new SemaphoreContents(2, Set.of("a", "dead"));
         assertThat(contents.isFull()).isTrue();
         assertThat(contents.deadHolders(List.of(alive))).containsExactly("dead");
