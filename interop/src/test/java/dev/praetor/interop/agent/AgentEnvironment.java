@@ -36,6 +36,10 @@ public final class AgentEnvironment {
     public static final Map<String, String> PATIENT =
             Map.of(JAVA_OPTIONS, INHERITED.get(JAVA_OPTIONS) + " -Dpraetor.test.patience=10");
 
+    /** Like {@link #PATIENT}, and postpones the periodic sync by many hours, so that it cannot hide a missed update. */
+    public static final Map<String, String> NO_PERIODIC_SYNC =
+            Map.of(JAVA_OPTIONS, INHERITED.get(JAVA_OPTIONS) + " -Dpraetor.test.patience=1000");
+
     /**
      * Whether {@code -Dpraetor.soak} asks for every repeat of a scenario, and for a new process for every agent
      * and command.

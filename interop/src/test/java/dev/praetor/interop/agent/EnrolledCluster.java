@@ -27,6 +27,7 @@ public final class EnrolledCluster implements AutoCloseable {
     private final Map<String, String> environment;
     private final Map<String, TestAgent> agents = new HashMap<>();
     private final Map<String, Integer> httpsPorts = new HashMap<>();
+    private final Map<String, String> hostNames = new HashMap<>();
     private String management = "";
 
     public EnrolledCluster(Path directory) {
@@ -39,9 +40,17 @@ public final class EnrolledCluster implements AutoCloseable {
         this.environment = environment;
     }
 
+    /**
+     * Gives a node's next processes their own host name, which needs root. If the node is not enrolled yet, it gets no
+     * {@code node_name}, so the host name must then be the node's name.
+     */
+    public void setHostName(String node, String hostName) {
+        hostNames.put(node, hostName);
+    }
+
     /** Starts the first server, with additional settings in HCL. */
     public void init(String settings) throws IOException {
-        ExternalProgram.run(directory, Map.of(), Executable.path(), "init", configure(FIRST, settings));
+        runOn(FIRST, "init", configure(FIRST, settings));
         management = Files.readString(file(FIRST, "management.token")).strip();
         start(FIRST);
     }
@@ -55,21 +64,31 @@ public final class EnrolledCluster implements AutoCloseable {
     /** Enrolls another agent without starting it. */
     public void enroll(String node, boolean server, String settings) throws IOException {
         String config = configure(node, settings);
-        await().untilAsserted(() -> run("join", config, run("join-token", "create", "-server=" + server)));
+        await().untilAsserted(() -> runOn(node, "join", config, run("join-token", "create", "-server=" + server)));
+    }
+
+    private void runOn(String node, String... arguments) {
+        String hostName = hostNames.get(node);
+        List<String> executable = hostName == null ? List.of(Executable.path()) : Executable.onHost(hostName);
+        ExternalProgram.run(
+                directory,
+                Map.of(),
+                Stream.concat(executable.stream(), Stream.of(arguments)).toArray(String[]::new));
     }
 
     private String configure(String node, String settings) throws IOException {
-        Path config = Files.createDirectory(directory.resolve(node));
+        Path config = Files.createDirectories(directory.resolve(node));
         List<Integer> ports = Ports.free(4);
         httpsPorts.put(node, ports.getFirst());
+        String name = hostNames.containsKey(node) ? "" : "node_name = \"" + node + "\"";
         Files.writeString(config.resolve("own.hcl"), """
-            node_name = "%s"
+            %s
             bind_addr = "127.0.0.1"
             autopilot { server_stabilization_time = "1s" }
             ports { https = %d, server = %d, serf_lan = %d, serf_wan = %d, dns = -1, grpc = -1, grpc_tls = -1 }
             %s
             """.formatted(
-                        node, ports.get(0), ports.get(1), ports.get(2), ports.get(3), settings));
+                        name, ports.get(0), ports.get(1), ports.get(2), ports.get(3), settings));
         return "-config-dir=" + config;
     }
 
@@ -77,6 +96,8 @@ public final class EnrolledCluster implements AutoCloseable {
     public void start(String node) {
         TestAgent agent = launch(node);
         await().ignoreExceptions()
+                .failFast(() ->
+                        assertThat(agent.process().isAlive()).as(agent::log).isTrue())
                 .untilAsserted(
                         () -> assertThat(agent.get(authorized("catalog/nodes")).body())
                                 .as(agent::log)
@@ -85,13 +106,21 @@ public final class EnrolledCluster implements AutoCloseable {
 
     /** Starts an agent without waiting for it to join. */
     public TestAgent launch(String node) {
-        TestAgent agent = TestAgent.launch(directory, List.of("-config-dir=" + directory.resolve(node)), environment);
+        List<String> flags = List.of("-config-dir=" + directory.resolve(node));
+        String hostName = hostNames.get(node);
+        TestAgent agent = hostName == null
+                ? TestAgent.launch(directory, flags, environment)
+                : TestAgent.launchOnHost(hostName, directory, flags, environment);
         agents.put(node, agent);
         return agent;
     }
 
     public TestAgent agent(String node) {
         return agents.get(node);
+    }
+
+    public String managementToken() {
+        return management;
     }
 
     public int httpsPort(String node) {

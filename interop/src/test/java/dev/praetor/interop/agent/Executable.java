@@ -2,6 +2,7 @@ package dev.praetor.interop.agent;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Locates the executable under test: {@code -Dpraetor.executable}, or the launcher at the root of the checkout. */
 public final class Executable {
@@ -11,6 +12,11 @@ public final class Executable {
     public static String path() {
         String configured = System.getProperty("praetor.executable");
         return configured == null ? root().resolve("praetor").toString() : configured;
+    }
+
+    /** Returns a command that runs the executable in a new UTS namespace with the given host name. Needs root. */
+    static List<String> onHost(String hostName) {
+        return List.of("unshare", "--uts", "sh", "-c", "hostname \"$0\" && exec \"$@\"", hostName, path());
     }
 
     /**

@@ -104,6 +104,12 @@ public final class TestAgent implements AutoCloseable {
         return launch(Executable.path(), directory, flags, true, environment);
     }
 
+    /** Starts the packaged binary with its own host name and without {@code node_name}, and returns at once. */
+    static TestAgent launchOnHost(
+            String hostName, Path directory, List<String> flags, Map<String, String> environment) {
+        return launch(Executable.onHost(hostName), "", directory, flags, true, environment);
+    }
+
     /** Like {@link #start(Path, List)}, with a maximum heap size such as {@code 128m}. */
     public static TestAgent withHeap(String size, Path directory, List<String> flags) {
         String options = System.getenv().getOrDefault("PRAETOR_JAVA_OPTIONS", "") + " -Xmx" + size;
@@ -118,19 +124,34 @@ public final class TestAgent implements AutoCloseable {
             List<String> flags,
             boolean hasGrpcTls,
             Map<String, String> environment) {
+        return launch(List.of(executable), "\"node_name\": \"interop\",", directory, flags, hasGrpcTls, environment);
+    }
+
+    private static TestAgent launch(
+            List<String> executable,
+            String nameSetting,
+            Path directory,
+            List<String> flags,
+            boolean hasGrpcTls,
+            Map<String, String> environment) {
         List<Integer> ports = Ports.free(4);
         try {
             Path configuration = Files.createTempFile(directory, "agent", ".json");
             Files.writeString(configuration, """
-                {"node_name": "interop", "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1",
+                {%s "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1",
                  "performance": {"raft_multiplier": 1}, "disable_update_check": true,
                  "ports": {"http": %d, "server": %d, "serf_lan": %d, "serf_wan": %d,
                            "dns": -1, "grpc": -1%s}}
                 """.formatted(
-                    ports.get(0), ports.get(1), ports.get(2), ports.get(3), hasGrpcTls ? ", \"grpc_tls\": -1" : ""));
+                            nameSetting,
+                            ports.get(0),
+                            ports.get(1),
+                            ports.get(2),
+                            ports.get(3),
+                            hasGrpcTls ? ", \"grpc_tls\": -1" : ""));
             Path log = Files.createTempFile(directory, "agent", ".log");
-            List<String> command =
-                    new ArrayList<>(List.of(executable, "agent", "-config-file", configuration.toString()));
+            List<String> command = new ArrayList<>(executable);
+            command.addAll(List.of("agent", "-config-file", configuration.toString()));
             command.addAll(flags);
             ProcessBuilder builder =
                     new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
