@@ -35,9 +35,6 @@ public final class ClientAgents implements Closeable {
     private static final int SERVER_WARM_UP_RATE = 300;
     private static final int DEFAULT_RATE = 50;
 
-    /** The time from opening the watches to the first other request. */
-    private static final Duration WATCH_LEAD = Duration.ofSeconds(3);
-
     private static final Duration COLD_TIME = Duration.ofSeconds(12);
     private static final Duration IDLE_TIME = Duration.ofSeconds(10);
     private static final int MEMORY_SAMPLES = 90;
@@ -77,7 +74,8 @@ public final class ClientAgents implements Closeable {
             double p99 = load.finish().percentileNanos(0.99) / 1e6;
             return new Outcome(
                     List.of(
-                            new Measurement(START + ": p99", "ms", p99, 3),
+                            new Measurement(START + ": p99", "ms", p99, 2),
+                            new Measurement(START + ": until all watches have resumed", "s", client.awaitWatches()),
                             new Measurement(
                                     START + ": CPU so far",
                                     "s",
@@ -190,10 +188,11 @@ public final class ClientAgents implements Closeable {
                 trend.isLevel() && peak <= MAX_RESIDENT_MB && full == 0 && failures == 0);
     }
 
-    private OpenLoop startLoad(LoadedClient client, Duration warmUp) throws IOException {
+    private OpenLoop startLoad(LoadedClient client, Duration warmUp) {
+        // The load comes first, because starting the watchers' threads would give them a head start.
+        OpenLoop load = client.startLoad(settings.rate().orElse(DEFAULT_RATE), warmUp, seeds.incrementAndGet());
         client.startWatches();
-        Pause.ofMillis(WATCH_LEAD.toMillis());
-        return client.startLoad(settings.rate().orElse(DEFAULT_RATE), warmUp, seeds.incrementAndGet());
+        return load;
     }
 
     private static double longest(List<GcPause> pauses, int skipped) {

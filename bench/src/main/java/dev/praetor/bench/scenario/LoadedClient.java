@@ -2,6 +2,7 @@ package dev.praetor.bench.scenario;
 
 import dev.praetor.bench.load.LoadBalancer;
 import dev.praetor.bench.load.OpenLoop;
+import dev.praetor.bench.load.SimpleClient;
 import dev.praetor.bench.subject.ProcessMetrics;
 import dev.praetor.bench.subject.Servers;
 import java.io.Closeable;
@@ -12,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -33,6 +36,7 @@ final class LoadedClient implements Closeable {
     private final InetSocketAddress address;
     private final LoadBalancer requests;
     private final LoadBalancer watches;
+    private final CompletableFuture<Double> resumed = new CompletableFuture<>();
 
     /** @param program the executable, after any command that wraps it */
     LoadedClient(Servers cluster, ProductionData data, List<String> program) throws IOException, InterruptedException {
@@ -51,7 +55,25 @@ final class LoadedClient implements Closeable {
     }
 
     void startWatches() {
-        Production.startWatches(data, watches);
+        long started = System.nanoTime();
+        AtomicInteger loading = new AtomicInteger(Production.WATCHERS);
+        IntStream.range(0, Production.WATCHERS)
+                .forEach(watcher -> Thread.ofPlatform().daemon().start(() -> {
+                    watches.call(data.blockingQuery(watcher, 0));
+                    // Only a query with an index makes the agent follow the service. This one returns once it does.
+                    long index = watches.call(data.blockingQuery(watcher, 1))
+                            .map(SimpleClient.Result::index)
+                            .orElse(0L);
+                    if (loading.decrementAndGet() == 0) {
+                        resumed.complete((System.nanoTime() - started) / 1e9);
+                    }
+                    Production.watch(data, watches, watcher, index);
+                }));
+    }
+
+    /** Waits until the agent follows every watched service, and returns the seconds since {@link #startWatches}. */
+    double awaitWatches() {
+        return resumed.join();
     }
 
     /** @param seed selects the requests, so that one agent's writes do not repeat another's */

@@ -156,11 +156,11 @@ public enum Production {
     /** Starts the blocking queries, which repeat until the load balancer is closed. */
     static void startWatches(ProductionData data, LoadBalancer balancer) {
         IntStream.range(0, WATCHERS)
-                .forEach(watcher -> Thread.ofPlatform().daemon().start(() -> watch(data, balancer, watcher)));
+                .forEach(watcher -> Thread.ofPlatform().daemon().start(() -> watch(data, balancer, watcher, 0)));
     }
 
-    private static void watch(ProductionData data, LoadBalancer balancer, int watcher) {
-        long index = 0;
+    static void watch(ProductionData data, LoadBalancer balancer, int watcher, long firstIndex) {
+        long index = firstIndex;
         while (!balancer.isClosed()) {
             Optional<SimpleClient.Result> response = balancer.call(data.blockingQuery(watcher, index));
             if (response.isPresent()) {
