@@ -78,11 +78,9 @@ final class AsyncRulesTest {
             Violations.class,
             // These build a query for their caller.
             "CommonParameters",
-            "DefaultsQuery",
             "PeeringService",
             "QueryOptionsBuilder",
             "RequestBodies",
-            "RootsQuery",
             "StreamedHealth",
             // These serve one request or stream, and end with it.
             "ClusterApi",

@@ -15,6 +15,7 @@ import dev.praetor.mesh.graph.Watch;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.MonotonicReads;
 import dev.praetor.protocol.UnsupportedMethods;
 import java.time.Duration;
 import java.util.Optional;
@@ -61,6 +62,7 @@ final class InputWatch<R, T> implements Watch {
     private final InputQuery<R, T> query;
     private final Consumer<Result<T>> sink;
     private final Context context;
+    private final MonotonicReads<R> reads;
     private final QueryPacing pacing = new QueryPacing(BACKOFF);
     private @Nullable Result<T> latest;
     private Runnable cancel = () -> {};
@@ -71,6 +73,7 @@ final class InputWatch<R, T> implements Watch {
         this.query = query;
         this.sink = sink;
         this.context = context;
+        reads = new MonotonicReads<>(query.send(), query.index() == null ? _ -> 0 : query.index());
     }
 
     static <R, T> Watch start(Key<?> key, InputQuery<R, T> query, Consumer<Result<T>> sink, Context context) {
@@ -101,7 +104,7 @@ final class InputWatch<R, T> implements Watch {
         String token = context.tokens().current();
         long started = context.clock().nanoTime();
         Reply<Optional<R>> reply = Reply.of(options(token))
-                .then(query.send())
+                .then(reads::read)
                 .then(response -> context.tokens()
                         .stillBelongs(token)
                         .map(belongs -> belongs ? Optional.of(response) : Optional.empty()));

@@ -7,6 +7,7 @@ import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.envoy.input.Input;
 import dev.praetor.mesh.graph.Result;
+import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +22,15 @@ class InputWatchTest {
     private final List<Result<String>> results = new ArrayList<>();
 
     private void start(int patience) throws Exception {
+        start(new InputQuery<>(_ -> response, null, Result::of, patience));
+    }
+
+    private void start(InputQuery<String, String> query) throws Exception {
         SharedTokens tokens =
                 new SharedTokens(Grants.UNLIMITED.resolve("").await().audience(), Grants.UNLIMITED);
         InputWatch.start(
                 new Input.Instances("api", "dc2", ""),
-                new InputQuery<String, String>(_ -> response, null, Result::of, patience),
+                query,
                 results::add,
                 new InputWatch.Context(Runnable::run, tokens, clock, timers, new Random(1)));
     }
@@ -51,6 +56,29 @@ class InputWatchTest {
         response.succeed("loaded");
         timers.advance(InputWatch.REMOTE_DEADLINE);
         assertThat(results).containsExactly(Result.of("loaded"));
+    }
+
+    @Test
+    void takesALowerIndexOnlyFromTheLeader() throws Exception {
+        List<String> sent = new ArrayList<>();
+        List<PendingReply<String>> replies = new ArrayList<>();
+        start(new InputQuery<>(
+                options -> {
+                    sent.add(options.requireConsistent() ? "leader" : "after " + options.minQueryIndex());
+                    replies.add(new PendingReply<>());
+                    return replies.getLast();
+                },
+                Long::parseLong,
+                Result::of,
+                InputQueries.SOME_PATIENCE));
+        replies.getLast().succeed("29");
+        replies.getLast().succeed("28");
+        replies.getLast().fail(RpcException.received("No cluster leader"));
+        timers.advance(Duration.ofSeconds(1));
+        replies.getLast().succeed("6");
+        replies.getLast().succeed("7");
+        assertThat(results).containsExactly(Result.of("29"), Result.of("7"));
+        assertThat(sent).startsWith("after 0", "after 29", "leader", "after 0", "leader");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.praetor.agent.cache;
 
+import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.CatalogResponse;
 import dev.praetor.model.request.QueryMeta;
@@ -7,6 +8,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.MsgpackWriter;
 import dev.praetor.protocol.Caller;
+import dev.praetor.protocol.MonotonicReads;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcResponse;
 import java.time.Duration;
@@ -23,19 +25,20 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token
 
     /** Fetches the current state. Stale reads are allowed, because cached responses can be stale anyway. */
     Reply<RpcResponse<R>> fetchCurrent() {
-        return fetch(0, Duration.ZERO);
+        return send(options(0));
     }
 
-    /** Blocks until the index exceeds {@code index}. Fetches the current state if {@code index} is 0. */
-    Reply<RpcResponse<R>> fetchSince(long index) {
-        return index == 0 ? fetchCurrent() : fetch(index, Freshness.BACKGROUND_WAIT);
+    /** Returns a new sequence of blocking queries, which a server that is behind cannot take back in time. */
+    BlockingQueryLoop.Subject<RpcResponse<R>> follow() {
+        MonotonicReads<RpcResponse<R>> reads = new MonotonicReads<>(this::send, this::indexOf);
+        return new BlockingQueryLoop.Subject<>(index -> reads.read(options(index)), this::indexOf);
     }
 
-    private Reply<RpcResponse<R>> fetch(long index, Duration wait) {
-        return send(new QueryOptions(
+    private QueryOptions options(long index) {
+        return new QueryOptions(
                 token,
                 index,
-                wait,
+                index == 0 ? Duration.ZERO : Freshness.BACKGROUND_WAIT,
                 true,
                 false,
                 // Tells the RPC layer that the caller caches the response and will repeat the query.
@@ -47,7 +50,7 @@ record CacheSource<Q, R>(Router router, CacheRequest<Q, R> request, String token
                 filter,
                 false,
                 null,
-                null));
+                null);
     }
 
     /** Bypasses the cache, using the reader's own options. */

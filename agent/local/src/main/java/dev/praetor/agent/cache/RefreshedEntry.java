@@ -57,13 +57,8 @@ final class RefreshedEntry<Q, R> implements Entry<R> {
     /** One sequence of background reads. Its results are ignored once another one has replaced it. */
     private final class Refresh implements BlockingQueryLoop.Listener<RpcResponse<R>> {
 
-        private final BlockingQueryLoop<RpcResponse<R>> loop = new BlockingQueryLoop<>(
-                new BlockingQueryLoop.Subject<>(source::fetchSince, source::indexOf),
-                Duration.ZERO,
-                this,
-                clock,
-                timers,
-                random);
+        private final BlockingQueryLoop<RpcResponse<R>> loop =
+                new BlockingQueryLoop<>(source.follow(), Duration.ZERO, this, clock, timers, random);
 
         @Override
         public void responded(RpcResponse<R> response) {

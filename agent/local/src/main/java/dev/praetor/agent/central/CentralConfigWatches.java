@@ -158,10 +158,11 @@ public final class CentralConfigWatches implements AutoCloseable {
     private BlockingQueryLoop<ServiceConfigResponse> loop(DefaultsQuery query, DefaultsWatch listener) {
         // The token that syncs the service can also read its configuration.
         RegistrationToken token = RegistrationToken.of(query.token(), query.origin(), tokens);
-        BlockingQueryLoop.Subject<ServiceConfigResponse> subject = new BlockingQueryLoop.Subject<>(
-                index -> token.call(secret -> router.call(
+        BlockingQueryLoop.Subject<ServiceConfigResponse> subject = BlockingQueryLoop.Subject.stale(
+                Duration.ZERO,
+                options -> token.call(secret -> router.call(
                                 ConfigMethods.RESOLVE_SERVICE_CONFIG,
-                                query.after(index, datacenter, secret),
+                                query.with(options, datacenter, secret),
                                 Caller.SELF))
                         .map(RpcResponse::value),
                 response -> response.queryMeta().index());

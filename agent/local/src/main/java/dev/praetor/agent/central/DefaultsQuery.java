@@ -6,6 +6,7 @@ import dev.praetor.agent.local.Origin;
 import dev.praetor.model.central.CentralConfig;
 import dev.praetor.model.central.ServiceConfigRequest;
 import dev.praetor.model.central.ServiceConfigRequestBuilder;
+import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +24,11 @@ record DefaultsQuery(ServiceConfigRequest request, String token, Origin origin) 
                 : new DefaultsQuery(CentralConfig.request(local.definition()), local.token(), local.origin());
     }
 
-    /** Returns the request that blocks on an index. */
-    ServiceConfigRequest after(long index, String datacenter, String secret) {
+    /** Returns the request with the given options. */
+    ServiceConfigRequest with(QueryOptions options, String datacenter, String secret) {
         return ServiceConfigRequestBuilder.from(request)
                 .datacenter(datacenter)
-                .options(new QueryOptionsBuilder()
-                        .token(secret)
-                        .allowStale(true)
-                        .minQueryIndex(index)
-                        .build())
+                .options(QueryOptionsBuilder.from(options).token(secret).build())
                 .build();
     }
 

@@ -7,7 +7,11 @@ import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.QueryPacing;
 import dev.praetor.base.time.Timers;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.request.QueryOptionsBuilder;
+import dev.praetor.protocol.MonotonicReads;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
@@ -30,7 +34,25 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
      * @param read starts a query that blocks on the given index, or returns the current state for index 0
      * @param index extracts the index from a response
      */
-    public record Subject<R>(LongFunction<Reply<R>> read, ToLongFunction<R> index) {}
+    public record Subject<R>(LongFunction<Reply<R>> read, ToLongFunction<R> index) {
+
+        /**
+         * Returns a subject of stale queries, which a server that is behind cannot take back in time. It serves one loop.
+         *
+         * @param wait zero for the servers' default
+         */
+        public static <R> Subject<R> stale(
+                Duration wait, Function<QueryOptions, Reply<R>> send, ToLongFunction<R> index) {
+            MonotonicReads<R> reads = new MonotonicReads<>(send, index);
+            return new Subject<>(
+                    after -> reads.read(new QueryOptionsBuilder()
+                            .allowStale(true)
+                            .minQueryIndex(after)
+                            .maxQueryTime(wait)
+                            .build()),
+                    index);
+        }
+    }
 
     /** Receives the outcome of each query. Must not block, but may close the loop. */
     public interface Listener<R> {

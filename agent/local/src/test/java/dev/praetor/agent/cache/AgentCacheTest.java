@@ -217,6 +217,21 @@ class AgentCacheTest {
     }
 
     @Test
+    void takesALowerIndexOnlyFromTheLeader() {
+        fill("a", 29);
+        router.last().succeed(28);
+        assertThat(router.last().options.requireConsistent()).isTrue();
+        router.last().fail("No cluster leader");
+        assertThat(read("a")).hasValue("hit 29 age 0");
+
+        timers.advance(Duration.ofSeconds(2));
+        router.last().succeed(28);
+        assertThat(read("a")).hasValue("hit 29 age 2");
+        router.last().succeed(7);
+        assertThat(read("a")).hasValue("hit 7 age 0");
+    }
+
+    @Test
     void doesNotCacheFailures() {
         AtomicReference<String> first = read("a");
         router.last().fail("No path to datacenter");

@@ -7,7 +7,6 @@ import dev.praetor.mesh.leaf.Watch;
 import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
-import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.QuerySourceCodec;
 import dev.praetor.protocol.Caller;
 import dev.praetor.protocol.ConnectCaMethods;
@@ -22,8 +21,10 @@ public record RootsQuery(Router router, String datacenter, QueryTimes times, Tim
 
     public Watch follow(Watch.Listener<IndexedCARoots> listener) {
         BlockingQueryLoop<IndexedCARoots> loop = new BlockingQueryLoop<>(
-                new BlockingQueryLoop.Subject<>(
-                        this::read, roots -> Math.max(1, roots.meta().index())),
+                BlockingQueryLoop.Subject.stale(
+                        times.defaultWait(),
+                        this::read,
+                        roots -> Math.max(1, roots.meta().index())),
                 Duration.ZERO,
                 new BlockingQueryLoop.Listener<>() {
                     @Override
@@ -43,12 +44,7 @@ public record RootsQuery(Router router, String datacenter, QueryTimes times, Tim
         return loop::close;
     }
 
-    private Reply<IndexedCARoots> read(long index) {
-        QueryOptions options = new QueryOptionsBuilder()
-                .allowStale(true)
-                .minQueryIndex(index)
-                .maxQueryTime(times.defaultWait())
-                .build();
+    private Reply<IndexedCARoots> read(QueryOptions options) {
         DCSpecificRequest request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options);
         return router.call(ConnectCaMethods.ROOTS, request, Caller.SELF).map(RpcResponse::value);
     }

@@ -7,6 +7,7 @@ import dev.praetor.agent.config.key.RpcKeys;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.metrics.Metrics;
+import dev.praetor.base.task.SerialExecutor;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.grpc.http2.GrpcObserver;
@@ -17,6 +18,7 @@ import dev.praetor.rpc.select.ServerHealth;
 import dev.praetor.server.route.ServerProbe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +89,7 @@ public final class ClientReads implements AutoCloseable {
                         _ -> true,
                         agent.datacenter(),
                         config.queryTimes(),
-                        agent.timers(),
+                        onEventLoops(agent.timers(), servers.dialer()),
                         agent.random(),
                         HeapPool.of(HeapShare.FOLLOWED_SERVICES))
                 : null;
@@ -115,6 +117,12 @@ public final class ClientReads implements AutoCloseable {
             forDns = router;
         }
         dnsRouter = copies == null ? forDns : new DnsFallback(forDns, copies, outage, agent);
+    }
+
+    /** Returns timers that wait for a busy event loop, where the response that they time out may already have arrived. */
+    private static Timers onEventLoops(Timers timers, Dialer dialer) {
+        Executor loops = SerialExecutor.draining("stream", dialer.loops().group());
+        return (delay, task) -> timers.schedule(delay, () -> loops.execute(task));
     }
 
     public Router router() {

@@ -51,12 +51,21 @@ final class HealthReader {
         return request.options().useCache();
     }
 
+    /** Whether the query does not block, so its client expects a response at once. */
+    boolean isUrgent() {
+        return request.options().minQueryIndex() == 0;
+    }
+
     void setDeadline(Timers.Timeout timeout) {
         done.whenDone(_ -> timeout.cancel());
     }
 
     boolean waitsFor(KnownInstances state) {
         return state.isAfter(request.options().minQueryIndex());
+    }
+
+    boolean isAheadOf(KnownInstances state) {
+        return Long.compareUnsigned(request.options().minQueryIndex(), state.index()) > 0;
     }
 
     void respond(KnownInstances state) {

@@ -2,20 +2,20 @@ package dev.praetor.agent.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.memory.HeapPool;
-import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.protobuf.BadMessageException;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
-import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
 import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.model.catalog.InstanceSet;
-import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.request.QueryOptions;
+import dev.praetor.model.wire.Unsigned;
+import dev.praetor.protocol.MonotonicReads;
 import dev.praetor.protocol.RpcException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If no stream can be opened, the view sends an ordinary query. While that fails too, the view is offline: it serves
  * blocking queries from the last known instances and keeps trying. As soon as a server responds, with a result or a
  * denial, the view ends and its readers query the servers themselves. So old instances are never served while a server
- * could say that the token has changed.
+ * could say that the token has changed. A server that is behind the view and has no leader does not count.
  *
  * <p>Thread-safe. The lock is not held during callbacks.
  *
@@ -44,27 +44,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class HealthView {
 
-    /** The status of a view whose instances do not fit into the memory budget. */
-    static final Status TOO_LARGE = new Status(
-            Code.RESOURCE_EXHAUSTED, "streamed services have reached their memory limit; " + HeapShare.REMEDY);
-
-    /** The status of a view whose streams keep breaking in the middle of their snapshot. */
-    static final Status INCOMPLETE = new Status(Code.UNAVAILABLE, "no stream delivered its whole snapshot");
-
     /** This many streams in a row may end before their snapshot is complete. */
     private static final int MAX_ATTEMPTS = 3;
 
     /** The pause before the last attempt, in which the agent can find another server. */
     private static final Duration FAILOVER_DELAY = Duration.ofMillis(500);
 
-    private static final Backoff OFFLINE_BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
 
     /** Longer than the agent's cache pauses between two queries. */
     private static final Duration CACHE_RETRY_DELAY = Duration.ofSeconds(5);
 
     private final Context context;
     private final ViewKey key;
-    private final Supplier<Reply<?>> query;
+    private final Function<QueryOptions, Reply<Long>> query;
     private final Consumer<KnownInstances> onState;
     private final BiConsumer<HealthView, Status> onEnd;
 
@@ -75,7 +68,19 @@ final class HealthView {
     private @Nullable KnownInstances state;
 
     @GuardedBy("this")
-    private ClientConnection.@Nullable CallHandle call;
+    private @Nullable Stream current;
+
+    /** The index of the last state, even if that has been dropped. */
+    @GuardedBy("this")
+    private @Unsigned long shown;
+
+    /** The index that a snapshot must reach. It is below {@link #shown} only if the leader's index is. */
+    @GuardedBy("this")
+    private @Unsigned long floor;
+
+    /** The number of streams in a row that were behind. */
+    @GuardedBy("this")
+    private int behindStreams;
 
     @GuardedBy("this")
     private int attempts;
@@ -130,19 +135,20 @@ final class HealthView {
             HeapPool memory,
             Timers timers,
             RandomGenerator random,
-            InstancePool instances) {}
+            InstancePool instances,
+            LoadQueue loads) {}
 
     /**
      * Creates a view that has no stream yet.
      *
-     * @param query reads the same service with the same token, without a stream
+     * @param query reads the same service without a stream, and returns its index
      * @param onState gets each state before any reader does
      * @param onEnd notified once of why the view has ended
      */
     HealthView(
             Context context,
             ViewKey key,
-            Supplier<Reply<?>> query,
+            Function<QueryOptions, Reply<Long>> query,
             Consumer<KnownInstances> onState,
             BiConsumer<HealthView, Status> onEnd) {
         this.context = context;
@@ -152,32 +158,55 @@ final class HealthView {
         this.onEnd = onEnd;
     }
 
-    /** Opens a stream. The owner opens only the first one. */
+    /** Opens a stream when its turn comes. The owner opens only the first one. */
     void begin() {
-        if (endStatus() != null) {
-            return;
-        }
         Stream stream = new Stream();
-        ClientConnection.CallHandle opened = context.streams().subscribe(key.request(context.datacenter()), stream);
-        boolean alreadyEnded;
         synchronized (this) {
-            alreadyEnded = end != null;
-            if (!stream.ended) {
-                call = opened;
+            if (end != null) {
+                return;
             }
+            current = stream;
         }
-        if (alreadyEnded) {
-            opened.cancel();
+        context.loads().add(stream.load);
+        if (hasUrgentReader()) {
+            context.loads().prioritize(stream.load);
         }
     }
 
-    /** One stream, from its first event to its end. */
+    private synchronized boolean hasUrgentReader() {
+        return readers.stream().anyMatch(HealthReader::isUrgent);
+    }
+
+    /** One stream, from its wait in the queue to its end. It is ignored once it is no longer the current one. */
     private final class Stream implements ServerStreams.OriginListener {
 
         private final MaterializedInstances materialized = new MaterializedInstances(context.instances());
+        private final LoadQueue.Load load = new LoadQueue.Load(key.datacenter(), this::open);
         private boolean hasSnapshot;
-        private boolean ended;
+
+        /** Whether the snapshot is complete but has not reached the floor. Written under the view's lock. */
+        private volatile boolean behind;
+
+        private volatile ClientConnection.@Nullable CallHandle call;
         private volatile ServerStreams.@Nullable Origin origin;
+
+        private void open() {
+            call = context.streams().subscribe(key.request(context.datacenter()), this);
+            synchronized (HealthView.this) {
+                if (equals(current)) {
+                    return;
+                }
+            }
+            cancel();
+        }
+
+        void cancel() {
+            ClientConnection.CallHandle opened = call;
+            if (opened != null) {
+                opened.cancel();
+            }
+            context.loads().finish(load);
+        }
 
         @Override
         public void opened(ServerStreams.Origin from) {
@@ -187,6 +216,7 @@ final class HealthView {
         @Override
         public void message(byte[] message) {
             long before = context.memory().reserved();
+            boolean wasLoaded = hasSnapshot || behind;
             KnownInstances next;
             try {
                 next = apply(message);
@@ -198,24 +228,35 @@ final class HealthView {
             long limit =
                     hasSnapshot ? context.memory().limit() : context.memory().allowance();
             if (context.memory().reserved() > Math.max(before, limit)) {
-                end(TOO_LARGE);
+                end(StreamEnds.TOO_LARGE);
             } else if (next != null) {
                 onState.accept(next);
                 publish(next, !hasSnapshot, origin);
-            } else {
+            } else if (hasSnapshot) {
                 live = null;
             }
             hasSnapshot = next != null;
+            if (!wasLoaded && (hasSnapshot || behind)) {
+                context.loads().finish(load);
+                if (behind) {
+                    query.apply(MonotonicReads.onLeader(key.staleOptions())).whenDone(this::leaderResponded);
+                }
+            }
         }
 
-        /** Returns the new state, or {@code null} if the snapshot is incomplete or the view has ended. */
+        /** Returns the new state, or {@code null} if the snapshot is incomplete or behind. */
         private @Nullable KnownInstances apply(byte[] event) {
             synchronized (HealthView.this) {
-                if (end != null) {
+                if (!equals(current)) {
                     return null;
                 }
                 holders.add(this);
                 if (!materialized.apply(event)) {
+                    return null;
+                }
+                attempts = 0;
+                behind = !hasSnapshot && Long.compareUnsigned(materialized.index(), floor) < 0;
+                if (behind) {
                     return null;
                 }
                 release(other -> !equals(other));
@@ -224,15 +265,50 @@ final class HealthView {
             }
         }
 
+        private void leaderResponded(Outcome<Long> outcome) {
+            Runnable next;
+            synchronized (HealthView.this) {
+                if (!behind || !equals(current)) {
+                    return;
+                }
+                if (outcome instanceof Outcome.Success<Long>(Long index) && Long.compareUnsigned(index, floor) < 0) {
+                    floor = index;
+                    next = this::replaceIfBehind;
+                } else if (outcome instanceof Outcome.Failure<Long>(Throwable cause)
+                        && StreamEnds.isFromServer(cause)) {
+                    next = HealthView.this::close;
+                } else {
+                    Duration delay = BACKOFF.jitteredBelow(++behindStreams, context.random());
+                    next = () -> context.timers().schedule(delay, this::replaceIfBehind);
+                }
+            }
+            next.run();
+        }
+
+        /** Waiting for events is not enough, because the server sends none for the changes that ACLs hide. */
+        private void replaceIfBehind() {
+            synchronized (HealthView.this) {
+                if (!behind || !equals(current)) {
+                    return;
+                }
+                current = null;
+                release(this::equals);
+            }
+            cancel();
+            begin();
+        }
+
         @Override
         public void ended(Status status) {
             boolean retry;
             boolean partial;
             boolean failedBefore;
             synchronized (HealthView.this) {
-                ended = true;
+                if (!equals(current)) {
+                    return;
+                }
+                current = null;
                 live = null;
-                call = null;
                 failedBefore = attempts++ > 0;
                 partial = !hasSnapshot && holders.contains(this);
                 // The server resets a stream when the token's permissions change or a snapshot is restored.
@@ -242,35 +318,19 @@ final class HealthView {
                 } else if (partial) {
                     release(this::equals);
                 }
-                retry = attempts < MAX_ATTEMPTS && !isFinal(status);
+                retry = attempts < MAX_ATTEMPTS && !StreamEnds.isFinal(status);
             }
+            context.loads().finish(load);
             if (retry && failedBefore && status.code() == Code.UNAVAILABLE) {
                 context.timers().schedule(FAILOVER_DELAY, HealthView.this::begin);
             } else if (retry) {
                 begin();
-            } else if (isTokenDenied(status) || status.code() == Code.UNIMPLEMENTED) {
+            } else if (StreamEnds.isTokenDenied(status) || status.code() == Code.UNIMPLEMENTED) {
                 end(status);
             } else {
-                goOffline(partial ? INCOMPLETE : status);
+                goOffline(partial ? StreamEnds.INCOMPLETE : status);
             }
         }
-    }
-
-    /**
-     * Returns whether a retry would fail the same way: streaming is unsupported, no server is known or the token is
-     * denied.
-     */
-    private static boolean isFinal(Status status) {
-        return status.code() == Code.UNIMPLEMENTED
-                || status.code() == Code.FAILED_PRECONDITION
-                || isTokenDenied(status);
-    }
-
-    /** Returns whether the server denied the token. Consul servers may report this with any code. */
-    static boolean isTokenDenied(Status status) {
-        return status.code() == Code.UNAUTHENTICATED
-                || status.code() == Code.PERMISSION_DENIED
-                || ErrorCode.parse(status.message()).isTokenMissing();
     }
 
     @GuardedBy("this")
@@ -288,8 +348,9 @@ final class HealthView {
     }
 
     /**
-     * Publishes new instances. A snapshot can differ from the previous state at the same or a lower index, because the
-     * token's permissions changed or a backup was restored. It then wakes every reader.
+     * Publishes new instances. A snapshot can differ from the previous state at the same index, because the token's
+     * permissions changed. It then wakes the readers at that index too. A lower index, which the leader has confirmed,
+     * wakes every reader.
      */
     private void publish(KnownInstances next, boolean snapshot, ServerStreams.@Nullable Origin origin) {
         List<HealthReader> woken;
@@ -298,18 +359,24 @@ final class HealthView {
                 return;
             }
             boolean reset = snapshot && served && (state == null || !state.isSameAs(next));
+            boolean wentBack = snapshot && Long.compareUnsigned(next.index(), shown) < 0;
             replaceState(next);
+            shown = next.index();
+            floor = shown;
             if (snapshot) {
                 snapshots++;
             } else if (readers.isEmpty()) {
                 unawaitedEvents++;
             }
             live = origin == null ? null : new Live(next, snapshots, origin);
-            attempts = 0;
+            behindStreams = 0;
             served = true;
             offline = false;
             snapshotAt = snapshot ? System.nanoTime() : snapshotAt;
-            woken = removeReaders(reader -> reset || (snapshot && reader.isCache()) || reader.waitsFor(next));
+            woken = removeReaders(reader -> wentBack
+                    || (reset && !reader.isAheadOf(next))
+                    || (snapshot && reader.isCache())
+                    || reader.waitsFor(next));
             usedAt = woken.isEmpty() ? usedAt : System.nanoTime();
         }
         wake(woken, reader -> reader.respond(next));
@@ -329,7 +396,9 @@ final class HealthView {
     private void goOffline(Status status) {
         List<HealthReader> caches;
         boolean hasState;
+        MonotonicReads<Long> probe;
         synchronized (this) {
+            probe = new MonotonicReads<>(query, Long::longValue, floor);
             // Local reads have no use for an offline view.
             hasState = state != null && hadReader && !key.isRemote();
             offline = hasState;
@@ -341,8 +410,8 @@ final class HealthView {
             return;
         }
         wake(caches, HealthReader::refresh);
-        query.get().whenDone(outcome -> {
-            if (outcome instanceof Outcome.Failure<?> failure && !isFromServer(failure.cause())) {
+        probe.read(key.staleOptions()).whenDone(outcome -> {
+            if (outcome instanceof Outcome.Failure<?> failure && !StreamEnds.isFromServer(failure.cause())) {
                 context.timers().schedule(retryDelay(), this::begin);
             } else {
                 end(status);
@@ -350,17 +419,12 @@ final class HealthView {
         });
     }
 
-    private static boolean isFromServer(Throwable failure) {
-        Status status = RpcStatuses.of(failure);
-        return isTokenDenied(status) || status.code() == Code.RESOURCE_EXHAUSTED;
-    }
-
     private synchronized Duration retryDelay() {
-        return OFFLINE_BACKOFF.jitteredBelow(attempts, context.random());
+        return BACKOFF.jitteredBelow(attempts, context.random());
     }
 
     private void end(Status status) {
-        ClientConnection.CallHandle last;
+        Stream last;
         List<HealthReader> remaining;
         boolean outdated;
         Consumer<Status> pinned;
@@ -375,8 +439,8 @@ final class HealthView {
             pin = null;
             replaceState(null);
             release(_ -> true);
-            last = call;
-            call = null;
+            last = current;
+            current = null;
             remaining = removeReaders(_ -> true);
         }
         if (last != null) {
@@ -388,7 +452,7 @@ final class HealthView {
         }
         wake(remaining, reader -> {
             // Consul's servers pass a local token on to another datacenter in a stream, but remove it from a query.
-            if (isTokenDenied(status) && !key.isRemote()) {
+            if (StreamEnds.isTokenDenied(status) && !key.isRemote()) {
                 reader.fail(RpcException.received(status.message()));
             } else if (outdated && reader.isCache()) {
                 reader.refresh();
@@ -455,6 +519,9 @@ final class HealthView {
                 next = () -> reader.respond(now);
             } else {
                 readers.add(reader);
+                if (reader.isUrgent() && current != null) {
+                    context.loads().prioritize(current.load);
+                }
                 Duration limit = reader.isCache() && now != null ? cacheWait(wait) : wait;
                 next = () -> reader.setDeadline(context.timers().schedule(limit, () -> onReaderTimeout(reader)));
             }

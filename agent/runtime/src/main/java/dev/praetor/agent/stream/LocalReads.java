@@ -210,7 +210,7 @@ final class LocalReads implements Router {
         }
         view.pin(status -> {
             remove(key, opened);
-            if (HealthView.isTokenDenied(status)) {
+            if (StreamEnds.isTokenDenied(status)) {
                 onDenied.accept(key.token());
             }
         });

@@ -173,8 +173,12 @@ public final class SharedQueries implements Router {
             return;
         }
         long now = clock.nanoTime();
+        // A server that is behind times out with a lower index.
         boolean timedOut = now - rpc.deadline >= 0
-                && response.value().meta().index() == key.request().options().minQueryIndex();
+                && Long.compareUnsigned(
+                                response.value().meta().index(),
+                                key.request().options().minQueryIndex())
+                        <= 0;
         RpcResponse<CatalogResponse> shared =
                 watchers.size() > 1 && response.encodings().equals(Encodings.NONE)
                         ? new RpcResponse<>(response.value(), new CachedEncodings())

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The router for {@code use_streaming_backend}. Serves blocking and cached service health queries from views, one per
- * service and token. Other calls pass through, as do these if no stream is possible. Thread-safe.
+ * service and token. Other calls pass through, as do these if no stream is possible. The first query of a service's
+ * watcher takes its turn with the views that are loading. Thread-safe.
  */
 public final class StreamedHealth implements Router, AutoCloseable {
 
@@ -88,7 +89,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
         this.streams = streams;
         this.inScope = inScope;
         this.memory = memory;
-        this.context = new HealthView.Context(datacenter, streams, memory, timers, random, new InstancePool(memory));
+        this.context = new HealthView.Context(
+                datacenter, streams, memory, timers, random, new InstancePool(memory), new LoadQueue(timers));
         this.datacenter = datacenter;
         this.times = times;
         this.timers = timers;
@@ -106,7 +108,16 @@ public final class StreamedHealth implements Router, AutoCloseable {
                 && canStream(serviceRequest)) {
             return (Reply<RpcResponse<R>>) (Reply<?>) read(serviceRequest, caller);
         }
+        if (request instanceof ServiceSpecificRequest first && beginsWatch(first.options()) && inScope.test(first)) {
+            return context.loads()
+                    .submit(ViewKey.of(first, datacenter).datacenter(), () -> delegate.call(method, request, caller));
+        }
         return delegate.call(method, request, caller);
+    }
+
+    /** A wait time has no effect without an index, so such a query is the first in a loop of blocking queries. */
+    private static boolean beginsWatch(QueryOptions options) {
+        return options.minQueryIndex() == 0 && options.maxQueryTime().isPositive();
     }
 
     /**
@@ -149,7 +160,7 @@ public final class StreamedHealth implements Router, AutoCloseable {
         // Retry once if the view has just ended. If a new view ends too, no server is available.
         for (int attempt = 0; attempt < 2; attempt++) {
             HealthView view = view(key);
-            if (view == null || isLasting(view.endStatus())) {
+            if (view == null || StreamEnds.isLasting(view.endStatus())) {
                 break;
             }
             HealthReader reader = new HealthReader(
@@ -183,7 +194,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
         HealthView created = new HealthView(
                 context,
                 key,
-                () -> query(key, UnaryOperator.identity()),
+                options -> query(key, _ -> QueryOptionsBuilder.from(options))
+                        .map(response -> response.value().meta().index()),
                 state -> listener.accept(key, state),
                 (view, status) -> ended(key, view, status));
         HealthView other = views.putIfAbsent(key, created);
@@ -247,16 +259,8 @@ public final class StreamedHealth implements Router, AutoCloseable {
         }
     }
 
-    /** Returns whether a new view would end in the same way. The ended one then stays until the next sweep. */
-    private static boolean isLasting(@Nullable Status end) {
-        return end != null
-                && (end.code() == Code.UNIMPLEMENTED
-                        || end.equals(HealthView.TOO_LARGE)
-                        || end.equals(HealthView.INCOMPLETE));
-    }
-
     private void ended(ViewKey key, HealthView view, Status status) {
-        if (!isLasting(status)) {
+        if (!StreamEnds.isLasting(status)) {
             remove(key, view);
             return;
         }

@@ -2,6 +2,7 @@ package dev.praetor.agent.stream;
 
 import dev.praetor.grpc.subscribe.MaterializedInstances;
 import dev.praetor.grpc.subscribe.Subscribe;
+import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.request.ServiceSpecificRequestBuilder;
@@ -67,8 +68,12 @@ record ViewKey(String service, boolean connect, String token, String datacenter,
                 .peerName(peer)
                 .serviceName(service)
                 .connect(connect)
-                .options(new QueryOptionsBuilder().token(token).allowStale(true).build())
+                .options(staleOptions())
                 .build();
+    }
+
+    QueryOptions staleOptions() {
+        return new QueryOptionsBuilder().token(token).allowStale(true).build();
     }
 
     /** Omits the token. */

@@ -21,6 +21,10 @@
  *
  * <ul>
  *   <li><em>Loading</em>: readers wait for the snapshot. A change of permissions or a restore leads back here.
+ *   <li><em>Behind</em>: a new snapshot has a lower index than the view has shown, so no reader gets it. The view waits for
+ *       the stream to catch up, and replaces it with backoff. It also asks the leader, because a rebuilt cluster and a restore
+ *       on Consul's servers look the same. If the leader's index is lower too, a snapshot at that index wakes every reader.
+ *       The agent cache and the mesh outlive a view, so they apply the same rule with {@code MonotonicReads}.
  *   <li><em>Live</em>: events wake the readers. A broken stream is opened again, on the server that is current then.
  *   <li><em>Offline</em>: no local server responds, so blocking queries get the last known instances. A view of another
  *       datacenter ends instead, so that its readers learn that the datacenter is unreachable.
@@ -33,6 +37,23 @@
  * <p><b>Alternatives that fail.</b> Giving each reader its own query when a view does not fit needs far more memory than
  * the view did. Estimating a view's size from its events is several times too high, because decoded instances share
  * much of their content.
+ *
+ * <h2>Loading</h2>
+ *
+ * <p><b>Problem.</b> After a start or a change of server, all watched services load at once. Their instances pass through the
+ * same event loop as every other response, so a small request would wait for seconds, most of all in a cold JVM.
+ *
+ * <p><b>Invariant.</b> While loads keep finishing, only a few per datacenter run at a time ({@code LoadQueue}). A <em>load</em>
+ * is a stream up to the end of its snapshot, or a watcher's first query for a service, which has a wait time but no index. No
+ * other request enters the queue, and a view that a non-blocking query needs goes ahead of the others.
+ *
+ * <p>A load may hang on a frozen server or a slow token lookup. If none of a datacenter's running loads finishes for half a
+ * second, twice as many take their place. The usual limit applies again as they finish. That time passes more slowly while
+ * the event loop is busy, or an agent that is short of CPU would lift the limit when it needs it most.
+ *
+ * <p><b>Alternatives that fail.</b> A fixed rate is too fast for a cold agent or too slow for a warm one. A limit for all
+ * datacenters together lets an unreachable one hold up the others. Queueing every query for a service would delay the lookups
+ * that the limit protects, so a first query without a wait time is not limited.
  *
  * <h2>Local reads</h2>
  *

@@ -109,6 +109,19 @@ final class SharedQueriesTest {
     }
 
     @Test
+    void theTimeoutOfAServerThatIsBehindDoesNotWakeLateWatchers() {
+        watch(waiting(60));
+        watch(waiting(90));
+        timers.advance(Duration.ofSeconds(60));
+        respond(4);
+        assertThat(results).containsExactly(4L);
+
+        // A restore on Consul's servers wakes a query early.
+        respond(3);
+        assertThat(results).containsExactly(4L, 3L);
+    }
+
+    @Test
     void theRpcEndsWithItsLastWatcher() {
         Reply<?> first = watch(waiting(60));
         Reply<?> second = watch(waiting(60));
