@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChildProcess implements AutoCloseable {
 
     private static final Duration GRACE = Duration.ofSeconds(1);
+    private static final Duration TRACKING_INTERVAL = Duration.ofSeconds(1);
     private static final Backoff POLL = new Backoff(Duration.ofMillis(1), Duration.ofMillis(50));
 
     private final Process process;
@@ -33,6 +36,9 @@ public final class ChildProcess implements AutoCloseable {
     private final @Nullable String marker;
 
     private final List<Transfer> transfers;
+
+    /** Descendants that were seen while waiting. After {@code sudo} or {@code env -i}, an orphan has no marker. */
+    private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
 
     private ChildProcess(Process process, @Nullable String marker, List<Transfer> transfers) {
         this.process = process;
@@ -181,8 +187,16 @@ public final class ChildProcess implements AutoCloseable {
      * number for a signal.
      */
     public int await() throws InterruptedException {
+        while (!isGrouped() && process.isAlive() && !awaitExit(TRACKING_INTERVAL)) {
+            trackDescendants();
+        }
         awaitExitUntil(null);
         return process.exitValue();
+    }
+
+    void trackDescendants() {
+        descendants.removeIf(each -> !each.isAlive());
+        process.descendants().forEach(descendants::add);
     }
 
     /** Waits up to the given time for the program to exit and its output to drain. Returns whether it exited. */
@@ -268,7 +282,7 @@ public final class ChildProcess implements AutoCloseable {
      */
     public boolean stop(List<String> signals, Duration grace) {
         long deadline = System.nanoTime() + grace.toNanos();
-        ProcessFamily family = new ProcessFamily(process.toHandle(), marker);
+        ProcessFamily family = new ProcessFamily(process.toHandle(), marker, descendants);
         signals.forEach(family::signal);
         try {
             for (long polls = 1; System.nanoTime() - deadline < 0; polls++) {

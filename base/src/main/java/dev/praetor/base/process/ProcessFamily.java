@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A program and its descendants while they are being stopped. A process is no longer a descendant once its parent has
  * exited, so members are remembered. On Linux, earlier orphans are found by their session. A program in our group shares
- * its session with unrelated processes, so its orphans must also have inherited its marker, an environment variable. An
- * orphan that has created its own session is a daemon, and no member. Not thread-safe.
+ * its session with unrelated processes, so its orphans must also have inherited its marker, an environment variable, or
+ * have been seen as descendants. An orphan that has created its own session is a daemon, and no member. Not thread-safe.
  */
 final class ProcessFamily {
 
@@ -28,12 +28,16 @@ final class ProcessFamily {
     private final long session;
     private final Set<ProcessHandle> members = new LinkedHashSet<>();
 
-    /** @param marker the value of {@link #MARKER}, or null if the program leads its own session and process group */
-    ProcessFamily(ProcessHandle program, @Nullable String marker) {
+    /**
+     * @param marker the value of {@link #MARKER}, or null if the program leads its own session and process group
+     * @param seen earlier descendants
+     */
+    ProcessFamily(ProcessHandle program, @Nullable String marker, Set<ProcessHandle> seen) {
         this.leader = program.pid();
         this.marker = marker;
         session = marker == null ? leader : Status.of(ProcessHandle.current()).session();
         members.add(program);
+        seen.stream().filter(each -> Status.of(each).session() == session).forEach(members::add);
         program.descendants().forEach(members::add);
     }
 

@@ -67,6 +67,24 @@ class ChildProcessTest {
         }
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void stopKillsAnOrphanThatHasClearedItsEnvironment(@TempDir Path directory) throws Exception {
+        Path id = directory.resolve("id");
+        List<String> command =
+                List.of("/bin/sh", "-c", "env -i /bin/sh -c 'echo $$ > " + id + "; exec sleep 120'; true");
+        try (ChildProcess process =
+                ChildProcess.startInSameGroup(command, Map.of(), new ProcessStreams.Piped(new byte[0], (_, _) -> {}))) {
+            await().ignoreExceptions().until(() -> isAlive(id));
+            process.trackDescendants();
+            ProcessHandle.of(process.id()).orElseThrow().destroyForcibly();
+            process.await();
+            assertThat(isAlive(id)).isTrue();
+            process.stop(List.of("TERM"), Duration.ofMillis(200));
+            await().until(() -> !isAlive(id));
+        }
+    }
+
     /** The worker is in the program's group, in another group, or in another session. */
     @ParameterizedTest
     @ValueSource(strings = {"", "timeout 120 ", "setsid "})

@@ -63,7 +63,8 @@ final class LockedProcess {
             }
             report(exit.join());
             progress.print("Child terminated, releasing lock");
-            return exit.join() == 0 ? 0 : FAILED;
+            // A signal to the process group interrupts the command and ends the child at the same time.
+            return exit.join() == 0 || (GoExec.isSignal(exit.join()) && interruption.isDone()) ? 0 : FAILED;
         }
         terminate(child, interruption.getNow(""), exit);
         return 0;
