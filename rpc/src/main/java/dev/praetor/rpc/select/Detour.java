@@ -86,6 +86,7 @@ final class Detour {
     private final class Search {
         private final Queue<ServerAddress> candidates = new ArrayDeque<>();
         private final long startedAt = owner.now();
+        private final long generation = owner.generation();
         private @Nullable ServerAddress rejecting;
         private Timers.Timeout stagger = () -> {};
         private Timers.Timeout deadline = () -> {};
@@ -128,7 +129,7 @@ final class Detour {
             } else if (from != null && !triedLoadBalancer) {
                 triedLoadBalancer = true;
                 openProbes++;
-                owner.reconnect(from, rejection, passed -> probed(from, passed));
+                owner.reconnect(from, generation, rejection, passed -> probed(from, passed));
             } else if (openProbes == 0) {
                 fail();
             }

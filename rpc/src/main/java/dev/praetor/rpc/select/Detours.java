@@ -40,6 +40,7 @@ public final class Detours {
     private final SequencedMap<Rejection, Detour> detours = new LinkedHashMap<>(16, 0.75f, true);
     private int switches;
     private long nextSwitchAt;
+    private long nextUnknownNameAt;
 
     /** @param onSwitch gets the former and the new current server */
     public Detours(
@@ -59,6 +60,14 @@ public final class Detours {
     public Reply<Optional<ServerAddress>> substitute(@Nullable ServerAddress rejecting, Rejection rejection) {
         PendingReply<Optional<ServerAddress>> reply = new PendingReply<>();
         serial.execute(() -> {
+            if (rejection.obstacle() == Obstacle.UNKNOWN_DATACENTER && !detours.containsKey(rejection)) {
+                // Otherwise every misspelled name would start its own search.
+                if (now() < nextUnknownNameAt) {
+                    complete(reply, null);
+                    return;
+                }
+                nextUnknownNameAt = now() + pacing.probeInterval();
+            }
             detours.computeIfAbsent(rejection, _ -> new Detour(this, rejection, pacing))
                     .find(rejecting, reply);
             if (detours.size() > MAX_DETOURS) {
@@ -91,25 +100,37 @@ public final class Detours {
         });
     }
 
-    /** Tries another connection if the address is a load balancer's, and reports whether it leads to a substitute. */
-    void reconnect(ServerAddress rejecting, Rejection rejection, Consumer<Boolean> result) {
+    /**
+     * Tries another connection if the address is a load balancer's, and reports whether it leads to a substitute.
+     *
+     * @param generation that of the connection that rejected the call, which another search may have replaced by now
+     */
+    void reconnect(ServerAddress rejecting, long generation, Rejection rejection, Consumer<Boolean> result) {
         if (!servers.isLoadBalancer(rejecting) || rejection.obstacle() == Obstacle.UNKNOWN_DATACENTER) {
             result.accept(false);
             return;
         }
-        long generation = servers.generation();
-        verify(rejecting, rejection, passed -> {
-            if (!passed && mayLeave(rejecting)) {
+        Consumer<Boolean> replaceUnless = recovered -> {
+            if (!recovered && generation() == generation && mayLeave(rejecting)) {
                 servers.reconnect(rejecting);
                 switched(rejecting, rejecting);
             }
-            // Another search may also have replaced the connection.
-            if (servers.generation() == generation) {
-                result.accept(passed);
+            if (generation() == generation) {
+                result.accept(false);
             } else {
                 verify(rejecting, rejection, result);
             }
-        });
+        };
+        if (rejection.obstacle() == Obstacle.BUSY) {
+            // A probe cannot detect a limit on writes or memory.
+            replaceUnless.accept(false);
+        } else {
+            verify(rejecting, rejection, replaceUnless);
+        }
+    }
+
+    long generation() {
+        return servers.generation();
     }
 
     private boolean mayLeave(ServerAddress server) {

@@ -23,11 +23,10 @@ final class MovableCallException extends RuntimeException {
     }
 
     /** Wraps the caller's error if the received error describes the server, and the call cannot take effect twice. */
-    static RuntimeException wrapIfMovable(
-            RuntimeException error, RemoteException received, Method<?, ?> method, boolean ticketed) {
+    static RuntimeException wrapIfMovable(RuntimeException error, RemoteException received, Method<?, ?> method) {
         boolean repeatable = method.routing().repeatable();
         Obstacle obstacle = received.obstacle(repeatable);
-        return obstacle != null && (repeatable || ticketed || hadNoEffect(method, obstacle))
+        return obstacle != null && (repeatable || hadNoEffect(method, obstacle))
                 ? new MovableCallException(obstacle, error)
                 : error;
     }

@@ -11,6 +11,7 @@ import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.rpc.CallClient;
+import dev.praetor.rpc.RemoteException;
 import dev.praetor.rpc.select.Detours;
 import dev.praetor.rpc.select.Rejection;
 import dev.praetor.rpc.select.ServerHealth;
@@ -51,11 +52,13 @@ public final class PrimaryLookups implements Router {
     @Override
     public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
         return direct.call(method, request, caller)
-                .otherwise(cause -> viaPeer(method, request, cause, Rejection.MAX_MOVES));
+                .otherwise(cause -> isUnreachable(cause)
+                        ? viaPeer(method, request, cause, Rejection.MAX_MOVES)
+                        : Reply.failed(cause));
     }
 
     private <Q, R> Reply<RpcResponse<R>> viaPeer(Method<Q, R> method, Q request, Throwable failure, int movesLeft) {
-        if (movesLeft == 0 || !isUnreachable(failure)) {
+        if (movesLeft == 0) {
             return Reply.failed(failure);
         }
         var rejection =
@@ -67,11 +70,13 @@ public final class PrimaryLookups implements Router {
             return client.call(peer.get(), method, request, TIMEOUT)
                     .map(response -> new RpcResponse<>(response, Encodings.NONE))
                     .otherwise(cause -> {
-                        if (isUnreachable(cause)) {
-                            detours.failed(peer.get());
+                        RpcException error = RpcException.prefixed(ErrorMessages.FORWARDED, cause);
+                        boolean rejected = cause instanceof RemoteException remote && remote.obstacle(true) != null;
+                        if (!rejected && !isUnreachable(cause)) {
+                            return Reply.failed(error);
                         }
-                        return viaPeer(
-                                method, request, RpcException.prefixed(ErrorMessages.FORWARDED, cause), movesLeft - 1);
+                        detours.failed(peer.get());
+                        return viaPeer(method, request, error, movesLeft - 1);
                     });
         });
     }

@@ -157,6 +157,31 @@ class RejectedCallsTest {
     }
 
     @Test
+    void misspelledDatacentersShareOneSearchPerInterval() {
+        servers.errors = _ -> "No path to datacenter";
+        for (int name = 0; name < 100; name++) {
+            read(agent.router, "typo" + name, STALE);
+            advance(5);
+        }
+
+        assertThat(outcomes).hasSize(100);
+        assertThat(receiversOf("Status.Leader")).hasSize(2);
+    }
+
+    @Test
+    void aWriteLimitBehindALoadBalancerRepeatsOneCallPerNewConnection() {
+        Balancer balancer = servers.new Balancer(Seed.VALUE);
+        servers.errors = request -> request.method().equals("KVS.Apply") ? LIMITED : null;
+        for (int tick = 0; tick < 20; tick++) {
+            send(balancer.agent.router, KvMethods.APPLY);
+            advance(3000);
+        }
+
+        assertThat(balancer.connections).isBetween(2, 5);
+        assertThat(receiversOf("KVS.Apply")).hasSizeBetween(21, 20 + balancer.connections);
+    }
+
+    @Test
     void staleReadsMoveOffALimitedLeader() {
         servers.inject(first, Fault.RATE_LIMITED);
         servers.errors = request -> request.options().allowStale() ? null : "rpc error making call: " + LIMITED;
@@ -292,6 +317,22 @@ class RejectedCallsTest {
     void aServerReachesThePrimaryThroughAPeer(String ownError, Fault bestPeer, String expected) {
         servers.injectEverywhere(Fault.NO_ROUTE);
         servers.inject(first, bestPeer);
+        lookUpInPrimary(ownError);
+
+        assertThat(outcomes).containsExactly(expected);
+    }
+
+    @Test
+    void aServerSkipsAPeerThatRejectsItsLookup() {
+        servers.errors = request ->
+                request.method().equals("KVS.Get") && receiversOf("KVS.Get").size() == 1 ? LIMITED : null;
+        lookUpInPrimary("No path to datacenter");
+
+        assertThat(outcomes).containsExactly("ok");
+        assertThat(receiversOf("KVS.Get")).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    private void lookUpInPrimary(String ownError) {
         Router direct = new Router() {
             @Override
             public <Q, R> Reply<RpcResponse<R>> call(Method<Q, R> method, Q request, Caller caller) {
@@ -302,7 +343,5 @@ class RejectedCallsTest {
                 Network.LAN, servers.clock, servers.timers, Runnable::run, new Random(Seed.VALUE), () -> {});
         read(new PrimaryLookups(direct, servers, servers::alive, context), "primary", STALE);
         advance(2100);
-
-        assertThat(outcomes).containsExactly(expected);
     }
 }
