@@ -114,7 +114,7 @@ final class EmbeddedBackups implements LeaderTask {
     private Destination guardIfNew(Destination destination, List<BackupStatus> statuses) {
         boolean used = statuses.stream()
                 .anyMatch(status -> status.destination().equals(destination.name()) && status.lastSuccess() != null);
-        return used ? destination : new GuardedDestination(destination, consensus::snapshot, serverStart);
+        return used ? destination : new GuardedDestination(destination, consensus::snapshot, serverStart, clock);
     }
 
     /** Writes the status if it differs from the stored one. A cluster that never had a schedule writes nothing. */

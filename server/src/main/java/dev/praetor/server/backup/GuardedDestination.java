@@ -1,5 +1,6 @@
 package dev.praetor.server.backup;
 
+import dev.praetor.base.time.Clock;
 import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.state.StateSnapshot;
@@ -7,6 +8,7 @@ import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.CatalogTables;
 import dev.praetor.state.kv.KeyTables;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -18,12 +20,17 @@ import java.util.function.Supplier;
  *
  * @param serverStart snapshots from after this time may be this cluster's own
  */
-record GuardedDestination(Destination target, Supplier<StateSnapshot> state, Instant serverStart)
+record GuardedDestination(Destination target, Supplier<StateSnapshot> state, Instant serverStart, Clock clock)
         implements Destination {
+
+    /** A cluster in real use can look empty too, and must not go without backups for good. */
+    private static final Duration MAX_WAIT = Duration.ofDays(1);
 
     @Override
     public void store(String fileName, SavedSnapshot.Archive archive) throws IOException {
-        if (isEmpty(state.get()) && hasOlderSnapshots()) {
+        if (clock.wallMillis() < serverStart.plus(MAX_WAIT).toEpochMilli()
+                && isEmpty(state.get())
+                && hasOlderSnapshots()) {
             throw new IOException("the cluster is empty, but the destination has older snapshots;"
                     + " restore one, move them away, or write any key to start saving");
         }

@@ -2,6 +2,7 @@ package dev.praetor.server.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.time.ManualClock;
 import dev.praetor.model.backup.BackupReport;
 import dev.praetor.model.backup.BackupReportRequest;
 import dev.praetor.model.backup.BackupStatus;
@@ -10,14 +11,20 @@ import dev.praetor.model.request.DCSpecificRequestCodec;
 import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.protocol.snapshot.BackupPlan;
+import dev.praetor.protocol.snapshot.LocalDestination;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.backup.BackupStateModule;
 import dev.praetor.state.feature.UsedFeatures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BackupModuleTest {
 
@@ -59,6 +66,19 @@ class BackupModuleTest {
         server.node.backups().configure(new BackupConfig("", false, _ -> BackupPlan.NONE), "");
 
         assertThat(reports()).isEmpty();
+    }
+
+    @Test
+    void emptyClusterWaitsAtMostADayForARestore(@TempDir Path directory) throws IOException {
+        Instant start = Instant.parse("2026-01-01T00:00:00Z");
+        Files.createFile(directory.resolve(SnapshotNames.at(start.minusSeconds(1))));
+        ManualClock clock = new ManualClock(start.toEpochMilli());
+        var guarded = new GuardedDestination(
+                new LocalDestination(directory), server.node.consensus()::snapshot, start, clock);
+        assertThat(BackupAttempt.run(guarded, _ -> {}, start, 1).error()).contains("the cluster is empty");
+
+        clock.advance(Duration.ofDays(1));
+        assertThat(BackupAttempt.run(guarded, _ -> {}, start, 1).saved()).isTrue();
     }
 
     @Test
