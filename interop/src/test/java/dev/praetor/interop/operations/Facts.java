@@ -72,6 +72,14 @@ final class Facts {
                 .distinct();
     }
 
+    boolean hasNode(String node) {
+        return values.keySet().stream().map(Facts::nodeOf).anyMatch(node::equals);
+    }
+
+    boolean describesNodeCheck(String key) {
+        return get(key.substring(0, key.lastIndexOf(' ')) + " service").isEmpty();
+    }
+
     static String nodeOf(String key) {
         return key.substring(0, key.indexOf(' '));
     }

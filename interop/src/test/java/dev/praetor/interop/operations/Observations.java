@@ -48,14 +48,8 @@ final class Observations implements AutoCloseable {
         awaitAgreement();
         List<String> disturbed =
                 Model.NODES.stream().filter(node -> Model.disturbs(step, node)).toList();
-        // A sidecar's alias check also follows the status that a new check has before its first result.
         Facts agents = expectations.agents();
-        List<String> newChecks = agents.differingKeys(agentsBefore)
-                .filter(key -> key.endsWith(" status") && agentsBefore.get(key).equals(Facts.ABSENT))
-                .map(Facts::nodeOf)
-                .toList();
-        requireNoOtherChanges(key -> disturbed.contains(Facts.nodeOf(key))
-                || (key.endsWith(Service.SIDECAR + " status") && newChecks.contains(Facts.nodeOf(key))));
+        requireNoOtherChanges(namedByStep(agents).or(key -> disturbed.contains(Facts.nodeOf(key))));
         agentsBefore = agents;
         if (!disturbed.isEmpty()) {
             disturbed.forEach(this::settle);
@@ -91,16 +85,31 @@ final class Observations implements AutoCloseable {
         api.put("agent/check/deregister/" + Facts.BARRIER);
     }
 
+    /** Selects the facts that the step changes. They may reach the catalog in any order. */
+    private Predicate<String> namedByStep(Facts agents) {
+        List<String> changed = agents.differingKeys(agentsBefore).toList();
+        // A sidecar's alias check also follows the status that a new check has before its first result.
+        List<String> nodesWithNewChecks = changed.stream()
+                .filter(key -> key.endsWith(" status") && agentsBefore.get(key).equals(Facts.ABSENT))
+                .map(Facts::nodeOf)
+                .toList();
+        return key -> changed.contains(key)
+                || (key.endsWith(Service.SIDECAR + " status") && nodesWithNewChecks.contains(Facts.nodeOf(key)));
+    }
+
     private void requireNoOtherChanges(Predicate<String> mayVary) {
         watches.replaceAll((watch, before) -> {
             Facts after = watch.expected(expectations);
             for (Watch.Response response : watch.drain()) {
                 if (response.index() >= settledIndex) {
+                    // A response has a node's checks only while it has an instance on that node.
+                    Predicate<String> hidden = key ->
+                            after.describesNodeCheck(key) && !response.facts().hasNode(Facts.nodeOf(key));
                     compare(
                             "for a moment, the " + watch,
                             response.facts(),
                             after,
-                            key -> before.get(key).equals(after.get(key)) && !mayVary.test(key));
+                            key -> before.get(key).equals(after.get(key)) && !mayVary.test(key) && !hidden.test(key));
                 }
             }
             return after;
