@@ -271,8 +271,7 @@ final class HealthView {
                 if (!behind || !equals(current)) {
                     return;
                 }
-                if (outcome instanceof Outcome.Success<Long>(Long index) && Long.compareUnsigned(index, floor) < 0) {
-                    floor = index;
+                if (lowerFloor(outcome)) {
                     next = this::replaceIfBehind;
                 } else if (outcome instanceof Outcome.Failure<Long>(Throwable cause)
                         && StreamEnds.isFromServer(cause)) {
@@ -414,9 +413,19 @@ final class HealthView {
             if (outcome instanceof Outcome.Failure<?> failure && !StreamEnds.isFromServer(failure.cause())) {
                 context.timers().schedule(retryDelay(), this::begin);
             } else {
+                lowerFloor(outcome);
                 end(status);
             }
         });
+    }
+
+    /** Makes the leader's index the floor if it is lower, and returns whether it was. */
+    private synchronized boolean lowerFloor(Outcome<Long> onLeader) {
+        if (onLeader instanceof Outcome.Success<Long>(Long index) && Long.compareUnsigned(index, floor) < 0) {
+            floor = index;
+            return true;
+        }
+        return false;
     }
 
     private synchronized Duration retryDelay() {
@@ -427,6 +436,7 @@ final class HealthView {
         Stream last;
         List<HealthReader> remaining;
         boolean outdated;
+        boolean wentBack;
         Consumer<Status> pinned;
         synchronized (this) {
             if (end != null) {
@@ -434,6 +444,7 @@ final class HealthView {
             }
             end = status;
             outdated = served;
+            wentBack = floor != shown;
             live = null;
             pinned = pin;
             pin = null;
@@ -454,7 +465,7 @@ final class HealthView {
             // Consul's servers pass a local token on to another datacenter in a stream, but remove it from a query.
             if (StreamEnds.isTokenDenied(status) && !key.isRemote()) {
                 reader.fail(RpcException.received(status.message()));
-            } else if (outdated && reader.isCache()) {
+            } else if (wentBack || (outdated && reader.isCache())) {
                 reader.refresh();
             } else {
                 reader.fallBack();

@@ -116,7 +116,7 @@ final class SharedQueriesTest {
         respond(4);
         assertThat(results).containsExactly(4L);
 
-        // A restore on Consul's servers wakes a query early.
+        // An early response is no timeout, whatever its index.
         respond(3);
         assertThat(results).containsExactly(4L, 3L);
     }

@@ -268,6 +268,14 @@ final class ViewLoadingTest {
         assertThat(results).containsExactly("db@29");
     }
 
+    @Test
+    void anOfflineViewThatFindsARebuiltClusterStopsWaitingForItsOldIndex() {
+        loseStream(NO_SERVER);
+        respond(7);
+        respond(7);
+        assertThat(queries).extracting(query -> query.options().minQueryIndex()).containsExactly(0L);
+    }
+
     /** A rebuilt cluster breaks the connection, and a restore on Consul's servers aborts the stream. */
     @ParameterizedTest
     @ValueSource(strings = {"UNAVAILABLE", "ABORTED"})
