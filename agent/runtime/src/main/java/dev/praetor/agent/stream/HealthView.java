@@ -8,6 +8,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Timers;
+import dev.praetor.grpc.RpcStatuses;
 import dev.praetor.grpc.Status;
 import dev.praetor.grpc.Status.Code;
 import dev.praetor.grpc.http2.ClientConnection;
@@ -54,6 +55,8 @@ final class HealthView {
 
     /** Longer than the agent's cache pauses between two queries. */
     private static final Duration CACHE_RETRY_DELAY = Duration.ofSeconds(5);
+
+    private static final Duration QUEUED_EXTENSION = Duration.ofSeconds(2);
 
     private final Context context;
     private final ViewKey key;
@@ -239,7 +242,9 @@ final class HealthView {
             if (!wasLoaded && (hasSnapshot || behind)) {
                 context.loads().finish(load);
                 if (behind) {
-                    query.apply(MonotonicReads.onLeader(key.staleOptions())).whenDone(this::leaderResponded);
+                    context.loads()
+                            .submit(key.datacenter(), () -> query.apply(MonotonicReads.onLeader(key.staleOptions())))
+                            .whenDone(this::leaderResponded);
                 }
             }
         }
@@ -274,7 +279,7 @@ final class HealthView {
                 if (lowerFloor(outcome)) {
                     next = this::replaceIfBehind;
                 } else if (outcome instanceof Outcome.Failure<Long>(Throwable cause)
-                        && StreamEnds.isFromServer(cause)) {
+                        && StreamEnds.isTokenDenied(RpcStatuses.of(cause))) {
                     next = HealthView.this::close;
                 } else {
                     Duration delay = BACKOFF.jitteredBelow(++behindStreams, context.random());
@@ -560,6 +565,11 @@ final class HealthView {
     private void onReaderTimeout(HealthReader reader) {
         KnownInstances now;
         synchronized (this) {
+            if (reader.isUrgent() && readers.contains(reader) && current != null && current.call == null) {
+                // The stream is still queued. If all such readers fell back, their queries would bypass the limit.
+                context.timers().schedule(QUEUED_EXTENSION, () -> onReaderTimeout(reader));
+                return;
+            }
             if (!readers.remove(reader)) {
                 return;
             }

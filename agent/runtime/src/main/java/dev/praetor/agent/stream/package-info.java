@@ -44,8 +44,9 @@
  * same event loop as every other response, so a small request would wait for seconds, most of all in a cold JVM.
  *
  * <p><b>Invariant.</b> While loads keep finishing, only a few per datacenter run at a time ({@code LoadQueue}). A <em>load</em>
- * is a stream up to the end of its snapshot, or a watcher's first query for a service, which has a wait time but no index. No
- * other request enters the queue, and a view that a non-blocking query needs goes ahead of the others.
+ * is a stream up to the end of its snapshot, a view's query to the leader, or a watcher's first query for a service, which has
+ * a wait time but no index. No other request enters the queue, and a view that a non-blocking query needs
+ * goes ahead of the others.
  *
  * <p>A load may hang on a frozen server or a slow token lookup. If none of a datacenter's running loads finishes for half a
  * second, twice as many take their place. The usual limit applies again as they finish. That time passes more slowly while

@@ -184,6 +184,19 @@ final class ViewLoadingTest {
     }
 
     @Test
+    void cachedLookupsDoNotTimeOutOfTheQueue() {
+        for (int number = 0; number < 50; number++) {
+            read("dc1", "s" + number, new QueryOptionsBuilder().useCache(true));
+        }
+        for (int loaded = 0; loaded < 14; loaded++) {
+            timers.advance(Duration.ofMillis(400));
+            snapshot(loading.removeFirst(), 10);
+        }
+        // Only those whose stream was open at their timeout have fallen back.
+        assertThat(queries).hasSizeLessThanOrEqualTo(LOCAL_LIMIT + 1);
+    }
+
+    @Test
     void aSilentDatacenterHoldsUpNoOther() {
         watch("dc2", 50, 1);
         assertThat(loading).hasSize(REMOTE_LIMIT);
@@ -244,12 +257,13 @@ final class ViewLoadingTest {
         assertThat(loading).isEmpty();
     }
 
-    @Test
-    void aViewKeepsItsInstancesAndLeavesAServerThatIsCutOff() {
+    @ParameterizedTest
+    @ValueSource(strings = {"No cluster leader", "RPC rate limit exceeded"})
+    void aViewKeepsItsInstancesAndRetriesWhileTheLeaderCannotDecide(String error) {
         loseStream(LOST);
         for (int attempt = 0; attempt < 5; attempt++) {
             ResponseListener behind = snapshot(loading.removeFirst(), 28);
-            failOnLeader("No cluster leader");
+            failOnLeader(error);
             assertThat(loading).isEmpty();
             timers.advance(Duration.ofSeconds(8));
             assertThat(canceled).contains(behind);
