@@ -296,9 +296,7 @@ public final class LocalComponents implements AutoCloseable {
     /** Stops syncing, so that the catalog gets nothing newer, and returns the results of all checks. */
     List<SavedResult> finalResults() {
         antiEntropy.close();
-        return state.snapshot().checks().values().stream()
-                .map(check -> checks.resultOf(check.check()))
-                .toList();
+        return state.snapshot().checks().values().stream().map(checks::resultOf).toList();
     }
 
     @Override

@@ -50,7 +50,9 @@ final class LocalAlias implements RunningCheck {
     /** Synchronized so that an older result never overwrites a newer one. Unchanged results are not reported. */
     private synchronized void refresh() {
         refreshPending.set(false);
-        CheckResult result = evaluate(state.snapshot());
+        // Once the catalog can see this check, it must not reveal a registration that may still be undone.
+        LocalSnapshot saved = state.saved();
+        CheckResult result = evaluate(saved.check(check.id()) == null ? state.snapshot() : saved);
         if (!stopped && !result.equals(lastResult)) {
             lastResult = result;
             results.report(check, result);

@@ -80,14 +80,21 @@ public final class RunningChecks implements CheckRunners, AutoCloseable {
     }
 
     /** Returns a check's current result, for the agent's next start. */
-    public SavedResult resultOf(HealthCheck check) {
+    public SavedResult resultOf(LocalCheck local) {
+        HealthCheck check = local.check();
         RunningCheck runner;
         synchronized (this) {
             runner = running.get(check.checkId());
         }
         long expires = runner instanceof TtlCheck ttl ? ttl.expires() : 0;
         return new SavedResult(
-                check.checkId(), check.serviceId(), check.type(), check.status(), check.output(), expires);
+                check.checkId(),
+                check.serviceId(),
+                check.type(),
+                local.kind().apiName(),
+                check.status(),
+                check.output(),
+                expires);
     }
 
     private void replace(String id, @Nullable RunningCheck next) {

@@ -42,9 +42,10 @@ public final class ExposedPorts implements LocalState.Listener {
 
     private synchronized Set<String> affectedServices(LocalChange change) {
         LocalSnapshot snapshot = state.snapshot();
+        LocalSnapshot saved = state.saved();
         Set<String> affected = new TreeSet<>();
         for (String id : change.services()) {
-            LocalService proxy = snapshot.service(id);
+            LocalService proxy = saved.service(id);
             String exposed = proxy == null ? "" : possiblyExposed(proxy);
             String before = exposed.isEmpty() ? exposedByProxy.remove(id) : exposedByProxy.put(id, exposed);
             affected.add(exposed);
@@ -76,7 +77,9 @@ public final class ExposedPorts implements LocalState.Listener {
     }
 
     private LocalSnapshot update(LocalSnapshot snapshot, String serviceId) {
-        boolean exposed = ExposedCheck.proxyOf(snapshot, serviceId) != null;
+        // A proxy's registration that may still be undone must not move any port.
+        LocalSnapshot saved = state.saved();
+        boolean exposed = ExposedCheck.proxyOf(saved, serviceId) != null;
         LocalSnapshot next = snapshot;
         // As in Consul, HTTP checks get their ports before gRPC checks.
         List<LocalCheck> checks = snapshot.checksOf(serviceId).stream()
@@ -85,7 +88,7 @@ public final class ExposedPorts implements LocalState.Listener {
         for (LocalCheck check : checks) {
             boolean needsPort = exposed && ExposedCheck.path(check) != null;
             boolean hasPort = check.check().exposedPort() != 0;
-            if (hasPort && !needsPort && (exposed || !mayBeExposed(snapshot, serviceId))) {
+            if (hasPort && !needsPort && (exposed || !mayBeExposed(saved, serviceId))) {
                 next = next.with(check.exposedAt(0));
             } else if (needsPort && !hasPort) {
                 next = expose(next, check);

@@ -40,6 +40,10 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
     private final Path states;
     private final Path sentTags;
     private final Path ports;
+
+    /** The files that are in effect but could not be written, and are tried again. Confined to the writer thread. */
+    private final Map<Path, byte[]> overdue = new HashMap<>();
+
     private final ExecutorService writer = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("definitions").factory());
 
@@ -78,7 +82,36 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
                 }
             }
         }
+        if (failure == null) {
+            retryOverdue();
+        }
         return failure;
+    }
+
+    private void writeOrRetry(Path file, byte[] content) throws IOException {
+        overdue.put(file, content);
+        PrivateFiles.write(file, content);
+        overdue.remove(file);
+    }
+
+    private void retryOverdue() {
+        try {
+            for (Map.Entry<Path, byte[]> each : Map.copyOf(overdue).entrySet()) {
+                writeOrRetry(each.getKey(), each.getValue());
+            }
+        } catch (IOException again) {
+            // The first failure was logged.
+        }
+    }
+
+    /** A full disk can still delete the previous state, which would bring a failed check back as passing. */
+    private void putState(CheckState state) throws IOException {
+        try {
+            put(states, state.checkId(), state, CheckStateCodec.INSTANCE);
+        } catch (IOException cause) {
+            drop(states, state.checkId());
+            throw cause;
+        }
     }
 
     private void apply(StoreChange change) throws IOException {
@@ -86,28 +119,36 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
             case StoreChange.PutService(LocalService service) ->
                 put(services, service.id(), PersistedService.of(service), PersistedServiceCodec.INSTANCE);
             case StoreChange.DropService(String id) -> drop(services, id);
+            case StoreChange.PutCheck(LocalCheck check)
+            when check.isMaintenance() ->
+                writeOrRetry(
+                        checks.resolve(PrivateFiles.nameOf(check.id())),
+                        JsonWriter.encode(PersistedCheck.of(check), PersistedCheckCodec.INSTANCE));
             case StoreChange.PutCheck(LocalCheck check) ->
                 put(checks, check.id(), PersistedCheck.of(check), PersistedCheckCodec.INSTANCE);
             case StoreChange.DropCheck(String id) -> {
                 drop(checks, id);
                 drop(states, id);
             }
-            case StoreChange.PutState(CheckState state) ->
-                put(states, state.checkId(), state, CheckStateCodec.INSTANCE);
+            case StoreChange.PutState(CheckState state) -> putState(state);
             case StoreChange.PutSentTags(SentTags tags) ->
                 put(sentTags, tags.serviceId(), tags, SentTagsCodec.INSTANCE);
             case StoreChange.DropSentTags(String serviceId) -> drop(sentTags, serviceId);
             case StoreChange.PutPorts(AssignedPorts assigned) ->
-                PrivateFiles.write(ports, JsonWriter.encode(assigned, AssignedPortsCodec.INSTANCE));
+                writeOrRetry(ports, JsonWriter.encode(assigned, AssignedPortsCodec.INSTANCE));
         }
     }
 
-    private static <T> void put(Path directory, String id, T value, Codec<T> codec) throws IOException {
-        PrivateFiles.write(directory.resolve(PrivateFiles.nameOf(id)), JsonWriter.encode(value, codec));
+    private <T> void put(Path directory, String id, T value, Codec<T> codec) throws IOException {
+        Path file = directory.resolve(PrivateFiles.nameOf(id));
+        overdue.remove(file);
+        PrivateFiles.write(file, JsonWriter.encode(value, codec));
     }
 
-    private static void drop(Path directory, String id) throws IOException {
-        DurableFile.delete(directory.resolve(PrivateFiles.nameOf(id)));
+    private void drop(Path directory, String id) throws IOException {
+        Path file = directory.resolve(PrivateFiles.nameOf(id));
+        overdue.remove(file);
+        DurableFile.delete(file);
     }
 
     @Override
@@ -175,9 +216,10 @@ public final class FileStore implements DefinitionStore, AutoCloseable {
         }
     }
 
-    /** Finishes pending writes and stops the writer thread. */
+    /** Finishes pending writes, tries the overdue ones once more, and stops the writer thread. */
     @Override
     public void close() {
+        write(List.of()).whenDone(_ -> {});
         writer.close();
     }
 }

@@ -87,7 +87,7 @@ public record LocalCheck(
                 .exposedAt(existing.check.exposedPort());
     }
 
-    private CheckKind kind() {
+    public CheckKind kind() {
         return CheckKind.running(type.probe());
     }
 

@@ -1,7 +1,6 @@
 package dev.praetor.agent.local;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.praetor.base.reply.Outcome;
 import dev.praetor.model.catalog.NodeService;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +22,6 @@ public final class PortRecorder implements LocalState.Listener {
     @GuardedBy("this")
     private final Map<String, Integer> checks = new HashMap<>();
 
-    /** Whether the last write failed. The next change of a service then repeats it. */
-    private volatile boolean failed;
-
     /** @param state must be empty */
     public PortRecorder(LocalState state, DefinitionStore store, PortRange sidecarPorts) {
         this.state = state;
@@ -36,7 +32,7 @@ public final class PortRecorder implements LocalState.Listener {
     @Override
     public synchronized void changed(LocalChange change) {
         LocalSnapshot snapshot = state.snapshot();
-        boolean outdated = failed && !change.services().isEmpty();
+        boolean outdated = false;
         for (String id : change.services()) {
             LocalService local = snapshot.service(id);
             outdated |= record(
@@ -51,10 +47,8 @@ public final class PortRecorder implements LocalState.Listener {
             outdated |= record(checks, id, local == null ? 0 : local.check().exposedPort());
         }
         if (outdated) {
-            failed = false;
             AssignedPorts ports = new AssignedPorts(Map.copyOf(sidecars), Map.copyOf(checks));
-            store.write(List.of(new StoreChange.PutPorts(ports)))
-                    .whenDone(outcome -> failed = outcome instanceof Outcome.Failure<Done>);
+            store.write(List.of(new StoreChange.PutPorts(ports))).whenDone(_ -> {});
         }
     }
 

@@ -6,6 +6,8 @@ import dev.praetor.model.wire.Key;
 /**
  * A check's result when the agent stopped.
  *
+ * @param type the type that the catalog shows, which is empty for a standalone check in a file
+ * @param kind how the check runs; empty if a release before 0.8.0 saved the result
  * @param expires a TTL check's deadline in seconds since the epoch; 0 if it has passed, and for other checks
  */
 @GoStruct("savedResult")
@@ -13,6 +15,7 @@ public record SavedResult(
         @Key("CheckID") String checkId,
         @Key("ServiceID") String serviceId,
         String type,
+        String kind,
         String status,
         String output,
         long expires) {
@@ -20,6 +23,8 @@ public record SavedResult(
     /** Whether the result applies to a check. After a change of the configuration, its ID may mean another check. */
     boolean belongsTo(LocalCheck check) {
         return serviceId.equals(check.check().serviceId())
-                && type.equals(check.check().type());
+                && (kind.isEmpty()
+                        ? type.equals(check.check().type())
+                        : kind.equals(check.kind().apiName()));
     }
 }

@@ -79,7 +79,7 @@ class ResumedChecksTest {
     }
 
     private List<SavedResult> stop(RunningChecks checks) {
-        List<SavedResult> results = List.of(checks.resultOf(check().check()));
+        List<SavedResult> results = List.of(checks.resultOf(check()));
         checks.close();
         return results;
     }
@@ -138,7 +138,9 @@ class ResumedChecksTest {
 
     @Test
     void probeKeepsItsResultAndRunsAtOnce() {
-        start("\"TCP\":\"a:1\",\"Interval\":\"1h\"", List.of(new SavedResult("x", "", "tcp", "warning", "slow", 0)));
+        start(
+                "\"TCP\":\"a:1\",\"Interval\":\"1h\"",
+                List.of(new SavedResult("x", "", "tcp", "tcp", "warning", "slow", 0)));
 
         assertThat(after(1)).isEqualTo("warning slow");
         assertThat(probes).hasSize(1);
@@ -146,7 +148,7 @@ class ResumedChecksTest {
 
     @Test
     void resultOfAnotherKindOfCheckIsIgnored() {
-        start("\"TTL\":\"1h\"", List.of(new SavedResult("x", "", "tcp", "passing", "fine", 0)));
+        start("\"TTL\":\"1h\"", List.of(new SavedResult("x", "", "tcp", "tcp", "passing", "fine", 0)));
 
         assertThat(after(0)).isEqualTo("critical ");
     }
@@ -154,7 +156,7 @@ class ResumedChecksTest {
     @Test
     void savedResultsAreUsedOnceAndOnlyWithinTheWindow(@TempDir Path directory) throws IOException {
         ResultFile file = new ResultFile(directory);
-        List<SavedResult> results = List.of(new SavedResult("x", "web", "ttl", "passing", "fine", 7));
+        List<SavedResult> results = List.of(new SavedResult("x", "web", "ttl", "ttl", "passing", "fine", 7));
 
         file.save(results, 1000);
         assertThat(file.take(1029, WINDOW)).isEqualTo(results);

@@ -122,4 +122,44 @@ class RestartTest {
         registrar.reconfigure(List.of(), List.of()).await();
         assertThat(state.snapshot().checks()).containsOnlyKeys("_node_maintenance");
     }
+
+    /** Makes writes of a file fail while deletions still work, as on a full disk. */
+    private Path blockWrites(String parent, String id) throws Exception {
+        return Files.createDirectories(directory.resolve(parent).resolve(PrivateFiles.nameOf(id) + ".tmp/full"));
+    }
+
+    @Test
+    void maintenanceIsSavedOnceTheDiskHasRoomAgain() throws Exception {
+        restart(List.of());
+        Path blocker = blockWrites("checks", "_node_maintenance");
+        registrar.nodeMaintenance(true, "", "").await();
+        Files.delete(blocker);
+        assertThat(store.load().checks()).isEmpty();
+        restart(List.of());
+        assertThat(state.snapshot().checks()).containsOnlyKeys("_node_maintenance");
+    }
+
+    @Test
+    void aFailureThatWasNotSavedDoesNotReturnAsPassing() throws Exception {
+        restart(List.of());
+        store.write(List.of(new StoreChange.PutState(new CheckState("x", "", "passing", 9))))
+                .await();
+        Path blocker = blockWrites("checks/state", "x");
+        store.write(List.of(new StoreChange.PutState(new CheckState("x", "", "critical", 9))))
+                .awaitOutcome();
+        Files.delete(blocker);
+        assertThat(store.load().states()).isEmpty();
+    }
+
+    @Test
+    void aSavedResultBelongsToTheSameKindOfCheckInAFile() {
+        restart(List.of(), CheckTypes.definition("\"TTL\":\"1h\""));
+        LocalCheck check = state.snapshot().check("x");
+        assertThat(new SavedResult("x", "", "ttl", "ttl", "critical", "", 0).belongsTo(check))
+                .isTrue();
+        assertThat(new SavedResult("x", "", "", "http", "critical", "", 0).belongsTo(check))
+                .isFalse();
+        assertThat(new SavedResult("x", "", "", "", "critical", "", 0).belongsTo(check))
+                .isTrue();
+    }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.acl.AgentToken;
 import dev.praetor.agent.acl.AgentTokens;
+import dev.praetor.agent.check.CheckFactory;
+import dev.praetor.agent.check.RunningChecks;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.local.AssignedPorts;
@@ -26,6 +28,7 @@ import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
+import dev.praetor.check.CheckSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -296,6 +299,32 @@ class RegistrationSyncTest {
         assertThat(local.snapshot().services()).isEmpty();
         assertThat(local.snapshot().checks()).isEmpty();
         assertThat(catalog.services).isEmpty();
+    }
+
+    @Test
+    void anAliasDoesNotRevealAnUnsavedRegistration() {
+        registerWithCheck("");
+        report("critical");
+        call(registrar.registerCheck(
+                CheckTypes.definition("\"ID\":\"alias\",\"AliasService\":\"web\""), "", Origin.API));
+        CheckFactory factory = new CheckFactory(
+                CheckSettings.DEFAULTS,
+                NODE,
+                local,
+                disk,
+                catalog,
+                tokens::ofRequests,
+                timers,
+                clock,
+                Runnable::run,
+                new Random(1));
+        new RunningChecks(CheckSettings.DEFAULTS, factory)
+                .start(local.snapshot().check("alias"));
+        disk.slow = true;
+        call(web("v1", "", true));
+        assertThat(catalog.checks.get("alias").status()).isEqualTo("critical");
+        disk.finishNext(true);
+        assertThat(catalog.checks.get("alias").status()).isEqualTo("passing");
     }
 
     @Test

@@ -21,6 +21,7 @@ import dev.praetor.model.agentless.OwnedInstancesCodec;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.auth.Permissions;
+import java.io.UncheckedIOException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -38,7 +39,11 @@ public record LocalApi(
         RandomGenerator random) {
 
     static Reply<Response> emptyAfter(Reply<Done> done) {
-        return done.map(nothing -> Response.empty());
+        return done.map(nothing -> Response.empty())
+                .otherwise(cause -> Reply.failed(
+                        cause instanceof UncheckedIOException
+                                ? new HttpError(500, String.valueOf(cause.getMessage()))
+                                : cause));
     }
 
     /**

@@ -35,7 +35,10 @@ public record TokenUpdate(AgentTokens tokens, Executor blocking) implements Hand
                 tokens.set(token, body.token());
             } catch (IOException cause) {
                 log.atWarn().addKeyValue("error", cause.getMessage()).log("failed to persist tokens");
-                throw new HttpError(500, "Failed to persist tokens - " + cause.getMessage());
+                throw new HttpError(
+                        500,
+                        "Failed to persist tokens - " + cause.getMessage()
+                                + ". The token is in effect until the next reload or restart");
             }
             log.atInfo().addKeyValue("token", target).log("Updated agent's ACL token");
             return Response.empty();
