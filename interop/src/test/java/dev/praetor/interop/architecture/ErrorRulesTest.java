@@ -92,7 +92,7 @@ final class ErrorRulesTest {
             "AgentResponse",
             "CallStream",
             "ConsulPeering",
-            "HealthView",
+            "StreamEnds",
             "InsecureCall",
             "SnapshotMessages",
             // This unwraps an error that the leader has recorded.
