@@ -92,6 +92,7 @@ final class ErrorRulesTest {
             "AgentResponse",
             "CallStream",
             "ConsulPeering",
+            "HealthView",
             "StreamEnds",
             "InsecureCall",
             "SnapshotMessages",
