@@ -1,6 +1,6 @@
 package dev.praetor.agent.acl;
 
-import dev.praetor.agent.local.PrivateFiles;
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.model.wire.JsonException;
 import dev.praetor.model.wire.JsonMode;
 import dev.praetor.model.wire.JsonReader;
@@ -39,6 +39,6 @@ record TokenFile(Path path) {
 
     /** Replaces the persisted tokens. */
     void write(Map<AgentToken, String> tokens) throws IOException {
-        PrivateFiles.write(path, JsonWriter.encode(PersistedTokens.of(tokens), PersistedTokensCodec.INSTANCE));
+        DurableFile.replace(path, JsonWriter.encode(PersistedTokens.of(tokens), PersistedTokensCodec.INSTANCE));
     }
 }
