@@ -2,9 +2,7 @@ package dev.praetor.agent.central;
 
 import dev.praetor.agent.follow.BlockingQueryLoop;
 import dev.praetor.agent.local.CentralStatus;
-import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
-import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.model.central.ServiceConfigResponse;
 import java.util.Set;
@@ -82,17 +80,7 @@ final class DefaultsWatch implements BlockingQueryLoop.Listener<ServiceConfigRes
                 return snapshot;
             }
             LocalService next = resolved(local);
-            if (next.equals(local)) {
-                return snapshot;
-            }
-            LocalSnapshot changed = snapshot.with(next);
-            if (local.central() == CentralStatus.PENDING) {
-                // Anti-entropy skipped the checks along with their service, so it must see them again.
-                for (LocalCheck check : snapshot.checksOf(id)) {
-                    changed = changed.with(check);
-                }
-            }
-            return changed;
+            return next.equals(local) ? snapshot : snapshot.with(next);
         });
     }
 

@@ -15,7 +15,6 @@ import dev.praetor.model.catalog.HealthCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -245,13 +244,9 @@ public final class Registrar {
             unsaved.keepOldest();
             return snapshot;
         });
-        // Anti-entropy has also skipped the checks that these services have got since.
-        LocalSnapshot current = state.snapshot();
-        Set<String> checks = new HashSet<>(change.checks());
-        change.services().forEach(id -> current.checksOf(id).forEach(check -> checks.add(check.id())));
-        state.announce(new LocalChange(change.services(), checks));
+        state.announce(change.ids());
         List<StoreChange> drops = change.drops(change.after());
-        drops.retainAll(Set.copyOf(change.drops(current)));
+        drops.retainAll(Set.copyOf(change.drops(state.snapshot())));
         return drops.isEmpty() ? Reply.of(Done.DONE) : store.write(drops);
     }
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writes that bring the catalog in sync with the agent (semantics.md section 6). Pure.
@@ -83,7 +84,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
         return new LocalChange(services, checks);
     }
 
-    /** Compares only the entries in {@code change}. */
+    /** Compares only the entries in {@code change}, and the services and checks that belong to them. */
     static SyncPlan of(LocalSnapshot local, RemoteView remote, LocalChange change, Rules rules) {
         return new Comparison(local, remote, rules).plan(change);
     }
@@ -107,10 +108,29 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
 
         SyncPlan plan(LocalChange change) {
             List<SyncStep> node = remote.isNodeInSync() ? List.of() : List.of(new SyncStep.PushNode());
-            change.checks().forEach(this::classify);
-            List<SyncStep> services = services(new TreeSet<>(change.services()));
-            List<SyncStep> checks = checks(new TreeSet<>(change.checks()));
+            // Changes are reported out of order, so a service and its checks must not depend on arriving together. The
+            // catalog would copy the service's old tags into a check, or list a new instance without its checks.
+            Set<String> serviceIds = new TreeSet<>(change.services());
+            Set<String> checkIds = new TreeSet<>(change.checks());
+            for (String id : change.checks()) {
+                LocalCheck check = local.check(id);
+                if (check != null && differs(local.service(check.check().serviceId()))) {
+                    serviceIds.add(check.check().serviceId());
+                }
+            }
+            serviceIds.forEach(id -> local.checksOf(id).forEach(check -> checkIds.add(check.id())));
+            checkIds.forEach(this::classify);
+            List<SyncStep> services = services(serviceIds);
+            List<SyncStep> checks = checks(checkIds);
             return new SyncPlan(List.of(node, services, checks), deferred);
+        }
+
+        private boolean differs(@Nullable LocalService service) {
+            if (service == null) {
+                return false;
+            }
+            NodeService existing = remote.service(service.id());
+            return existing == null || !CatalogComparison.service(service.service(), existing);
         }
 
         private void classify(String id) {
@@ -148,9 +168,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                         removals.add(new SyncStep.DropService(id));
                     }
                 } else if (service.central() != CentralStatus.PENDING
-                        && (existing == null
-                                || rules.mustWrite().test(service)
-                                || !CatalogComparison.service(service.service(), existing))) {
+                        && (differs(service) || rules.mustWrite().test(service))) {
                     writes.add(new SyncStep.PushService(service, includedChecks(service)));
                 }
             }

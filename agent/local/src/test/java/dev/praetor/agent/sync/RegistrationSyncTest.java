@@ -237,6 +237,22 @@ class RegistrationSyncTest {
     }
 
     @Test
+    void aCheckIsNotWrittenAheadOfItsChangedService() {
+        registerWithCheck("");
+        RemoteView before =
+                new RemoteView(true, List.copyOf(catalog.services.values()), List.copyOf(catalog.checks.values()));
+        call(web("v2", "", false));
+        SyncPlan plan = SyncPlan.of(
+                local.snapshot(),
+                before,
+                new LocalChange(Set.of(), Set.of("x")),
+                new SyncPlan.Rules(_ -> false, _ -> false));
+        assertThat(plan.stages().stream().flatMap(List::stream))
+                .containsExactly(new SyncStep.PushService(
+                        local.snapshot().service("web"), local.snapshot().checksOf("web")));
+    }
+
+    @Test
     void anUnsavedRegistrationIsNeverPublishedEvenIfItsCallerIsGone() {
         disk.slow = true;
         web("v1", "", false).cancel();
