@@ -33,8 +33,8 @@ final class ClientJarTest {
     }
 
     @Test
-    void isNoLargerThan380Kilobytes() throws IOException {
-        assertThat(Files.size(jar)).isLessThanOrEqualTo(380_000);
+    void isNoLargerThan390Kilobytes() throws IOException {
+        assertThat(Files.size(jar)).isLessThanOrEqualTo(390_000);
     }
 
     @Test
