@@ -93,7 +93,7 @@ final class NodeModel {
         return serviceFiles.containsKey(id) || (service != null && !service.fromFile());
     }
 
-    /** Applies "When check results are discarded" in the manual's page on restarts. */
+    /** Applies docs/operate/maintenance/restart.md#when-check-results-are-discarded. */
     void discardResults() {
         for (Check check : checks.values()) {
             if (!updated.contains(check.id())) {

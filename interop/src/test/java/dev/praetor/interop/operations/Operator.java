@@ -140,7 +140,7 @@ final class Operator {
         }
     }
 
-    /** Follows "Replace a token" in the manual: registers everything again before it deletes the old token. */
+    /** Follows docs/operate/security/application-tokens.md#replace-a-token. */
     private void rotateServiceToken(Step step) throws IOException {
         String node = step.node();
         Runnable deleteOld = tokens.replace(node, step.id());
