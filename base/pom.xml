@@ -89,6 +89,7 @@
               <includes>
                 <include>**/EphemeralCa.class</include>
                 <include>**/ManualClock.class</include>
+                <include>**/ManualMetrics.class</include>
                 <include>**/ManualTimers.class</include>
                 <include>**/ManualTimers$*.class</include>
               </includes>
