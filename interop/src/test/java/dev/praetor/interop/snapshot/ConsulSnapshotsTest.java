@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.praetor.interop.agent.TestAgent;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,6 +82,27 @@ final class ConsulSnapshotsTest {
         Snapshots.Response response = Snapshots.restore(agent.url(), Snapshots.recorded(archive));
         assertThat(response.status()).as(response.text()).isEqualTo(200);
         assertThat(response.body()).isEmpty();
+        awaitOwnNode(agent);
+    }
+
+    static void awaitOwnNode(TestAgent agent) {
+        await().until(() -> agent.get("/v1/catalog/nodes").body().contains("\"interop\""));
+    }
+
+    /** Praetor's agent registers its node right after a restore, whereas Consul's waits for its periodic sync. */
+    static @Nullable Object withoutOwnNode(@Nullable Object json) {
+        if (json instanceof Map<?, ?> map) {
+            Map<Object, @Nullable Object> fields = new LinkedHashMap<>(map);
+            fields.replaceAll((key, value) -> key.equals("Nodes") && value instanceof BigDecimal count
+                    ? count.subtract(BigDecimal.ONE)
+                    : withoutOwnNode(value));
+            return fields;
+        }
+        return json instanceof List<?> rows
+                ? rows.stream()
+                        .filter(row -> !(row instanceof Map<?, ?> fields && "interop".equals(fields.get("Node"))))
+                        .toList()
+                : json;
     }
 
     /** Removes the virtual IPs, and the modify indexes that their assignment raises. */
@@ -125,7 +147,7 @@ final class ConsulSnapshotsTest {
             if (response.status() != 200 || path.startsWith(GATEWAY_SERVICES)) {
                 continue;
             }
-            assertThat(Snapshots.normalize(path, normalize.apply(Snapshots.json(response.body()))))
+            assertThat(withoutOwnNode(Snapshots.normalize(path, normalize.apply(Snapshots.json(response.body())))))
                     .as(path)
                     .isEqualTo(Snapshots.normalize(path, normalize.apply(expected.get(path))));
             compared++;

@@ -38,6 +38,7 @@ final class RestoredByConsulTest {
                 Map<String, @Nullable Object> expected = consul.responsesAfter(original, paths);
 
                 Map<String, @Nullable Object> found = consul.responsesAfter(throughPraetor(original), paths);
+                found.replaceAll((_, response) -> ConsulSnapshotsTest.withoutOwnNode(response));
                 if (release.equals("full-1.10.11")) {
                     // Unlike Consul, Praetor gives virtual IPs to the instances in a snapshot that predates them.
                     expected.replaceAll((_, response) -> ConsulSnapshotsTest.withoutVirtualIps(response));
@@ -60,6 +61,7 @@ final class RestoredByConsulTest {
     private byte[] throughPraetor(byte[] snapshot) {
         try (TestAgent agent = TestAgent.dev(directory, Snapshots.WITHOUT_PEERING)) {
             assertThat(Snapshots.restore(agent.url(), snapshot).status()).isEqualTo(200);
+            ConsulSnapshotsTest.awaitOwnNode(agent);
             return Snapshots.save(agent.url());
         }
     }

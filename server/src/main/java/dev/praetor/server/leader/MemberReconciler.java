@@ -153,25 +153,34 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     }
 
     /**
-     * As in Consul, members are reconciled with a restored catalog only in the next full pass, here one whole interval
-     * later, so that clients can see the restored data. The exception is a member whose name the restored catalog
-     * assigns to another node ID. It is reconciled immediately, because its agent could not register anything until
-     * then. And in a cluster from {@code init}, a node that is neither a member nor enrolled is marked failed at once,
-     * because no agent can update its checks. After a rebuild, that applies to every node of the lost cluster, so the
-     * current servers are registered at once too.
+     * Corrects the restored health of members at once, or a machine that has failed since the snapshot would be back in
+     * discovery. Nodes that are not members stay until the next full pass, one whole interval later, as in Consul. So does
+     * the snapshot's list of servers.
+     *
+     * <p>In a cluster from {@code init}, a node that is neither a member nor enrolled is marked failed at once, because no
+     * agent can update its checks. After a rebuild, that applies to every node of the lost cluster, so the current servers
+     * are registered at once too.
      */
     @Override
     public void restored(long sameTerm) {
         scheduleReconcile(interval);
         StateSnapshot state = consensus.snapshot();
         for (Member member : members.members()) {
-            boolean enrolledServer = peers.contains(member) && JoinTables.node(state, member.name()) != null;
-            if (member.status() == MemberStatus.ALIVE && (enrolledServer || isNameTaken(member, state))) {
+            boolean addedLater = peers.contains(member)
+                    && JoinTables.node(state, member.name()) == null
+                    && CatalogReads.check(state, member.name(), HealthCheck.SERF_HEALTH) == null;
+            if ((!addedLater && hasOutdatedHealth(member, state))
+                    || (member.status() == MemberStatus.ALIVE && isNameTaken(member, state))) {
                 reconcileMember(member.name());
             }
         }
         justRestored = true;
         reconcileAgentNodes(name -> MemberIdentity.lacksEnrollment(state, name) && find(name) == null);
+    }
+
+    private static boolean hasOutdatedHealth(Member member, StateSnapshot state) {
+        HealthCheck check = CatalogReads.check(state, member.name(), HealthCheck.SERF_HEALTH);
+        return (check != null && !check.isCritical()) != (member.status() == MemberStatus.ALIVE);
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.NodeTokens;
 import dev.praetor.server.join.NodeCertificates;
@@ -80,6 +81,27 @@ class MemberReconcilerTest {
         assertThat(serfHealth(server, "web-1").status()).isEqualTo("passing");
         assertThat(CatalogReads.services(server.node.consensus().snapshot(), "web-1"))
                 .isEmpty();
+    }
+
+    @Test
+    void aRestoreDoesNotBringBackTheOldHealthOfMembers() {
+        try (TestCluster earlier = new TestCluster(1)) {
+            TestServer source = earlier.start(0);
+            TestServer server = leader();
+            for (FakeGossip pool : List.of(earlier.gossip, gossip)) {
+                pool.alive(FakeGossip.client("old-primary", ID));
+                pool.alive(FakeGossip.client("recovered", OTHER_ID));
+            }
+            earlier.gossip.failed("recovered");
+            gossip.failed("old-primary");
+            gossip.alive(FakeGossip.client("added", UUID.randomUUID().toString()));
+
+            TestRestores.restore(source, server);
+
+            assertThat(List.of("old-primary", "recovered", "added"))
+                    .map(name -> serfHealth(server, name).status())
+                    .containsExactly("critical", "passing", "passing");
+        }
     }
 
     @Test
