@@ -92,6 +92,15 @@ public record Feature(String name) {
     /** The planned restart of a client agent. It stores nothing. */
     public static final Feature RESTARTS = new Feature("restarts");
 
+    /** Validation of config entries with the rules that compile discovery chains. */
+    public static final Feature CHAIN_RULES = new Feature("chain-rules");
+
+    /** A restore gives keys new indexes, and a key's query index is its {@code ModifyIndex}. */
+    public static final Feature KEY_INDEXES = new Feature("key-indexes");
+
+    /** Recipients in the snapshot schedule. */
+    public static final Feature BACKUP_ENCRYPTION = new Feature("backup-encryption");
+
     public boolean isGated() {
         return !equals(BASELINE);
     }
