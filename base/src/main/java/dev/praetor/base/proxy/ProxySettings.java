@@ -36,6 +36,11 @@ public final class ProxySettings {
                 !environment.getOrDefault("REQUEST_METHOD", "").isEmpty());
     }
 
+    /** Returns these settings without a proxy for {@code http} URLs. */
+    public ProxySettings httpsOnly() {
+        return new ProxySettings(null, https, exemptions, inCgiScript);
+    }
+
     private static String variable(Map<String, String> environment, String name) {
         String value = environment.getOrDefault(name, "").strip();
         return value.isEmpty()

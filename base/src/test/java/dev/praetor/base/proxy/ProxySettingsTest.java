@@ -109,4 +109,15 @@ class ProxySettingsTest {
         assertThat(proxy).hasToString("http://proxy.test:3128");
         assertThat(ProxyAddress.parse("proxy.test").authorization()).isEmpty();
     }
+
+    @Test
+    void httpsOnlyKeepsTheHttpsProxyAndItsExemptions() throws ProxyException {
+        ProxySettings settings = ProxySettings.of(
+                        Map.of("HTTP_PROXY", PROXY, "HTTPS_PROXY", PROXY, "NO_PROXY", "b.test"))
+                .httpsOnly();
+
+        assertThat(settings.proxyFor(false, "a.test", 80)).isNull();
+        assertThat(settings.proxyFor(true, "a.test", 443)).isNotNull();
+        assertThat(settings.proxyFor(true, "b.test", 443)).isNull();
+    }
 }

@@ -14,8 +14,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends pre-signed requests to the configured endpoints, or to AWS by default. Never follows redirects or uses proxies.
+ * Sends pre-signed requests to the configured endpoints, or to AWS by default. Never follows redirects.
  * Blocking and thread-safe.
+ *
+ * <p>Only HTTPS requests use a proxy. The caller chooses the {@code Host} header, and a proxy that could read it might
+ * forward the request to that host, whose response would then decide the caller's identity.
  */
 final class AwsApi {
 
@@ -31,7 +34,7 @@ final class AwsApi {
     AwsApi(AwsSettings settings, MethodTools tools) {
         this.settings = settings;
         this.clock = tools.clock();
-        this.client = tools.withoutProxies().client(null);
+        this.client = tools.withHttpsProxyOnly().client(null);
     }
 
     /** The signer of a request. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clock checks the validity period of tokens
  * @param timers enforce request timeouts
- * @param proxies the proxy settings for key and Kubernetes requests; AWS requests never use a proxy
+ * @param proxies the proxy settings for requests to identity providers
  * @param cas the CAs to trust when a method's Config names none
  */
 public record MethodTools(Clock clock, Timers timers, ProxySettings proxies, SystemCas cas) {
@@ -25,8 +25,8 @@ public record MethodTools(Clock clock, Timers timers, ProxySettings proxies, Sys
         this(clock, timers, proxies, SystemCas.of(System.getenv()));
     }
 
-    MethodTools withoutProxies() {
-        return new MethodTools(clock, timers, ProxySettings.NONE, cas);
+    MethodTools withHttpsProxyOnly() {
+        return new MethodTools(clock, timers, proxies.httpsOnly(), cas);
     }
 
     /**

@@ -5,11 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.base.json.JsonText;
+import dev.praetor.base.proxy.ProxySettings;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -146,6 +154,37 @@ final class AwsMethodTest {
         assertThatThrownBy(() -> method.login(token("")))
                 .hasMessage("invalid request URL \"" + signedFor.url() + "\": not an AWS sts endpoint");
         assertThat(aws.requests()).isEmpty();
+    }
+
+    @Test
+    void tunnelsToTheEndpointThroughTheHttpsProxy() throws Exception {
+        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            FutureTask<String> requestLine = new FutureTask<>(() -> denyTunnel(proxy));
+            Thread.startVirtualThread(requestLine);
+            MethodTools tools = TestTools.create();
+            ProxySettings proxies = ProxySettings.of(Map.of("HTTPS_PROXY", "127.0.0.1:" + proxy.getLocalPort()));
+            AuthMethod method = AuthMethods.of(
+                    "aws-iam",
+                    Map.of("STSEndpoint", "https://sts.test", "BoundIAMPrincipalARNs", List.of(USER)),
+                    new MethodTools(tools.clock(), tools.timers(), proxies));
+
+            assertThatThrownBy(() -> method.login(token("")))
+                    .hasMessageEndingWith("Post \"https://sts.test/\": Forbidden");
+            assertThat(requestLine.get()).isEqualTo("CONNECT sts.test:443 HTTP/1.1");
+        }
+    }
+
+    /** Responds to one request with 403, and returns its request line. */
+    private static String denyTunnel(ServerSocket proxy) throws IOException {
+        try (Socket client = proxy.accept()) {
+            List<String> head = new BufferedReader(
+                            new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))
+                    .lines()
+                    .takeWhile(line -> !line.isEmpty())
+                    .toList();
+            client.getOutputStream().write("HTTP/1.1 403 Forbidden\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+            return head.getFirst();
+        }
     }
 
     @Test
