@@ -5,6 +5,7 @@ import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.LocalHandler;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.text.RedactedUrl;
 import dev.praetor.protocol.auth.Permissions;
@@ -22,11 +23,13 @@ final class ConfiguredMetrics implements LocalHandler {
     private record CachedHandler(UiConfig config, LocalHandler handler) {}
 
     private final Supplier<UiConfig> config;
+    private final ProxySettings proxies;
     private final Executor executor;
     private volatile @Nullable CachedHandler cached;
 
-    ConfiguredMetrics(Supplier<UiConfig> config, Executor executor) {
+    ConfiguredMetrics(Supplier<UiConfig> config, ProxySettings proxies, Executor executor) {
         this.config = config;
+        this.proxies = proxies;
         this.executor = executor;
     }
 
@@ -46,7 +49,7 @@ final class ConfiguredMetrics implements LocalHandler {
             return rejecting(404, ui.isServed() ? "Metrics proxy is not enabled" : "UI is not enabled");
         }
         try {
-            return new UiMetricsProxy(ui, executor);
+            return new UiMetricsProxy(ui, proxies, executor);
         } catch (IllegalArgumentException unusable) {
             return rejecting(
                     502,

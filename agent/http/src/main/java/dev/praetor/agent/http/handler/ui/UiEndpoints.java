@@ -10,6 +10,7 @@ import dev.praetor.agent.http.AclGuard;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Routes;
+import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.model.catalog.CatalogSummary;
 import dev.praetor.model.catalog.NodeInfo;
 import dev.praetor.model.intention.Intention;
@@ -84,6 +85,7 @@ public final class UiEndpoints {
                 .handler(new ManualVirtualIps(api));
         routes.get("/v1/internal/ui/metrics-proxy/{path}", "Query the metrics provider")
                 .produces("*/*")
-                .handler(headerGuard.withPermissions(new ConfiguredMetrics(ui, blocking)));
+                .handler(headerGuard.withPermissions(
+                        new ConfiguredMetrics(ui, ProxySettings.of(System.getenv()), blocking)));
     }
 }

@@ -68,8 +68,7 @@ final class UiMetricsProxy implements LocalHandler {
     private final MetricsPath paths;
     private final List<UiConfig.Header> addedHeaders;
     private final Executor executor;
-    private final Connector connector =
-            new Connector(ProxySettings.NONE, SharedTls.system(), CONNECT_TIMEOUT, READ_TIMEOUT);
+    private final Connector connector;
 
     /**
      * Creates a proxy for the configured server.
@@ -77,7 +76,7 @@ final class UiMetricsProxy implements LocalHandler {
      * @param executor runs the requests, which block
      * @throws IllegalArgumentException if the server's URL is invalid
      */
-    UiMetricsProxy(UiConfig ui, Executor executor) {
+    UiMetricsProxy(UiConfig ui, ProxySettings proxies, Executor executor) {
         base = URI.create(ui.metricsProxy().baseUrl());
         String path = base.getPath();
         paths = MetricsPath.of(path == null ? "" : path, ui);
@@ -85,14 +84,18 @@ final class UiMetricsProxy implements LocalHandler {
                 .filter(UiMetricsProxy::isSettable)
                 .toList();
         this.executor = executor;
+        connector = new Connector(proxies, SharedTls.system(), CONNECT_TIMEOUT, READ_TIMEOUT);
     }
 
-    /** The client reserves some headers, such as {@code Host}. */
+    /** The client reserves some headers, such as {@code Connection}. */
     private static boolean isSettable(UiConfig.Header header) {
         boolean settable;
         try {
-            settable = !ForwardedHeaders.filter(Map.of(header.name(), List.of(header.value())))
-                    .isEmpty();
+            ForwardedHeaders.requireValid(header.name(), header.value());
+            settable = header.name().equalsIgnoreCase("Host")
+                    ? !header.value().isEmpty()
+                    : !ForwardedHeaders.filter(Map.of(header.name(), List.of(header.value())))
+                            .isEmpty();
         } catch (IOException invalid) {
             settable = false;
         }
@@ -147,8 +150,10 @@ final class UiMetricsProxy implements LocalHandler {
                 Url parsed = Url.parse(target.toString());
                 // Credentials come only from add_headers.
                 Url url = new Url(parsed.scheme(), "", parsed.authority(), parsed.path(), parsed.query());
-                reply.succeed(response(
-                        connector.open(url, cancellation).send(WebRequest.get(url, headers), ResponseLimits.DEFAULT)));
+                String host =
+                        headers.getOrDefault("Host", List.of(url.authority())).getFirst();
+                WebRequest forwarded = new WebRequest("GET", url, host, headers, new byte[0]);
+                reply.succeed(response(connector.open(url, cancellation).send(forwarded, ResponseLimits.DEFAULT)));
             } catch (IOException failure) {
                 log.atError().addKeyValue("error", Connector.describe(failure)).log("metrics proxy request failed");
                 reply.succeed(new Response(502, null, List.of(), new byte[0]));

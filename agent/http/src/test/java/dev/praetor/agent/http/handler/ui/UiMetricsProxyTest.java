@@ -12,6 +12,7 @@ import dev.praetor.agent.http.InternalCalls;
 import dev.praetor.agent.http.LiveSettings;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
+import dev.praetor.base.proxy.ProxySettings;
 import dev.praetor.base.reply.Outcome;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,15 +42,25 @@ class UiMetricsProxyTest {
         metrics.createContext("/", UiMetricsProxyTest::respond);
         metrics.start();
         config = config(true);
+        // The backend is also the proxy, which requests to a loopback address bypass.
+        ProxySettings proxies = ProxySettings.of(Map.of("HTTP_PROXY", authority()));
         calls = new InternalCalls(
                 new Routes()
                         .get("/v1/internal/ui/metrics-proxy/", "")
                         .handler(new AclGuard(LocalPermissions.OFF, request -> "", "n")
-                                .withPermissions(new ConfiguredMetrics(() -> config, executor))),
+                                .withPermissions(new ConfiguredMetrics(() -> config, proxies, executor))),
                 new LiveSettings(HttpSettings.defaults()));
     }
 
+    private String authority() {
+        return "127.0.0.1:" + metrics.getAddress().getPort();
+    }
+
     private UiConfig config(boolean enabled) {
+        return config(enabled, authority(), new UiConfig.Header("Transfer-Encoding", "not allowed"));
+    }
+
+    private static UiConfig config(boolean enabled, String authority, UiConfig.Header header) {
         return new UiConfig(
                 enabled,
                 "",
@@ -58,9 +69,9 @@ class UiMetricsProxyTest {
                 List.of(),
                 "",
                 new UiConfig.MetricsProxy(
-                        "http://127.0.0.1:" + metrics.getAddress().getPort() + "/base",
+                        "http://" + authority + "/base",
                         List.of("/base/query", "/base/large", "/base/fail"),
-                        List.of(new UiConfig.Header("X-Added", "yes"), new UiConfig.Header("Host", "not allowed"))),
+                        List.of(new UiConfig.Header("X-Added", "yes"), header)),
                 Map.of());
     }
 
@@ -80,6 +91,7 @@ class UiMetricsProxyTest {
         exchange.getResponseHeaders().add("Content-Type", "application/vnd.x");
         exchange.getResponseHeaders().add("X-Backend", "here");
         exchange.getResponseHeaders().add("X-Backend", "again");
+        exchange.getResponseHeaders().put("X-Host", exchange.getRequestHeaders().get("Host"));
         exchange.sendResponseHeaders(path.contains("fail") ? 503 : 200, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
@@ -116,6 +128,25 @@ class UiMetricsProxyTest {
         assertThat(body(call("query", token))).isEqualTo("/base/query yes null");
         assertThat(body(call("query", token, new InternalCalls.Parameter("query", "up"), token)))
                 .isEqualTo("/base/query?query=up yes null");
+    }
+
+    @Test
+    void sendsTheConfiguredHostHeader() {
+        Response.Header backend = new Response.Header("x-host", authority());
+        assertThat(call("query").headers()).contains(backend);
+
+        config = config(true, authority(), new UiConfig.Header("host", "tenant.test"));
+
+        assertThat(call("query").headers())
+                .contains(new Response.Header("x-host", "tenant.test"))
+                .doesNotContain(backend);
+    }
+
+    @Test
+    void reachesTheBackendThroughTheHttpProxy() {
+        config = config(true, "metrics.test", new UiConfig.Header("Accept", "*/*"));
+
+        assertThat(body(call("query"))).isEqualTo("http://metrics.test/base/query yes null");
     }
 
     @Test
