@@ -4,7 +4,10 @@ import dev.praetor.agent.start.ProcessSignal;
 import dev.praetor.cli.terminal.Terminal;
 import java.util.concurrent.CompletableFuture;
 
-/** Notifies a command of SIGINT and SIGTERM. */
+/**
+ * Notifies a command of SIGINT and SIGTERM. The command also survives SIGUSR1, which it receives when an operator asks
+ * the agent for a metrics dump by process name.
+ */
 public final class Interruption {
 
     private Interruption() {}
@@ -21,6 +24,8 @@ public final class Interruption {
             for (String name : new String[] {"INT", "TERM"}) {
                 ProcessSignal.handle(name, () -> signal.complete(name));
             }
+            // A handler, because child processes would inherit an ignored signal.
+            ProcessSignal.handle("USR1", () -> {});
         }
         return signal;
     }

@@ -92,6 +92,20 @@ final class ChildProcessSignalsTest {
     }
 
     @Test
+    void monitorOutlivesTheSignalForAMetricsDump() throws Exception {
+        Path output = directory.resolve("monitor");
+        Process monitor = start(output, "monitor", "-log-level=debug");
+        await().atMost(TIMEOUT).until(() -> {
+            agent.get("/v1/status/leader");
+            return Files.readString(output).contains("/v1/status/leader");
+        });
+        signal("USR1", monitor);
+        signal("TERM", monitor);
+        assertThat(monitor.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(monitor.exitValue()).isZero();
+    }
+
+    @Test
     void lockOutlivesAProgramThatSignalsItsGroup() throws Exception {
         Path output = directory.resolve("zero");
         Process lock = start(output, "lock", "-verbose", "zero", "kill 0; sleep 60");
