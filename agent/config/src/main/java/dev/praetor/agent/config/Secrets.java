@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces secrets in the reported configuration with {@code hidden}: values with secret-looking names, secrets inside
  * strings ({@code secret_access_key=…}, {@code ?token=…}, {@code X-Consul-Token: …}) and passwords in URLs. Consul
- * redacts names that contain key, token or secret; this class also redacts passwords and headers. Pure.
+ * redacts names that contain key, token or secret; this class also redacts passwords, and a check's header values,
+ * request body and script arguments. Pure.
  */
 final class Secrets {
 
@@ -37,8 +38,6 @@ final class Secrets {
     /** {@code //user:password@}. */
     private static final Pattern ADDRESS = Pattern.compile("(//[^\\s/?#:@]*:)([^\\s/?#]+)(@)");
 
-    private static final Pattern SECRET_OPTION = Pattern.compile("(?i)--?[\\w-]*(?:" + WORDS + ")[\\w-]*");
-
     /** Substrings that mark a name as secret, ignoring case. */
     private static final List<String> MARKERS = List.of((WORDS + "|authorization|cookie").split("\\|", -1));
 
@@ -52,7 +51,27 @@ final class Secrets {
     static Map<String, @Nullable Object> hide(Map<String, @Nullable Object> tree) {
         Map<String, @Nullable Object> out = new LinkedHashMap<>();
         tree.forEach((name, value) -> out.put(name, hide(isSecret(name), value)));
+        if (out.get("ScriptArgs") instanceof List<?> command) {
+            hideCheckInput(out, command);
+        }
         return out;
+    }
+
+    /** No pattern finds every secret here, as {@code -pPASSWORD} and {@code X-Auth} show. */
+    private static void hideCheckInput(Map<String, @Nullable Object> check, List<?> command) {
+        List<@Nullable Object> words = hide(true, command);
+        if (!words.isEmpty()) {
+            words.set(0, command.getFirst());
+        }
+        check.put("ScriptArgs", words);
+        if (check.get("Header") instanceof Map<?, ?> headers) {
+            Map<String, @Nullable Object> hidden = new LinkedHashMap<>();
+            headers.forEach((name, values) -> hidden.put(String.valueOf(name), hide(true, values)));
+            check.put("Header", hidden);
+        }
+        if (check.get("Body") instanceof String body && !body.isEmpty()) {
+            check.put("Body", HIDDEN);
+        }
     }
 
     private static boolean isSecret(String name) {
@@ -75,11 +94,8 @@ final class Secrets {
 
     private static List<@Nullable Object> hide(boolean secret, List<?> list) {
         List<@Nullable Object> out = new ArrayList<>();
-        boolean next = false;
         for (Object each : list) {
-            out.add(hide(secret || next, each));
-            // An option's value may be the next argument: "--password", "x".
-            next = each instanceof String text && SECRET_OPTION.matcher(text).matches();
+            out.add(hide(secret, each));
         }
         return out;
     }

@@ -55,9 +55,11 @@ class DebugConfigTest {
         String hcl = new String(resource("everything.hcl"), StandardCharsets.UTF_8);
         ConfigSources sources = ConfigFixture.sources(false, List.of(), hcl, "data_dir = \"/tmp\"");
         RuntimeConfig config = ConfigLoader.load(sources, ConfigFixture.HOST);
+        Map<String, Object> expected = flatten(resource("everything.json"));
+        // Consul shows these, but they may be secrets.
+        expected.putAll(Map.of("Checks[0].Header.A[0]", "hidden", "Checks[0].Body", "hidden"));
         assertThat(flatten(DebugConfig.of(config, "id")).entrySet())
-                .containsExactlyInAnyOrderElementsOf(
-                        flatten(resource("everything.json")).entrySet());
+                .containsExactlyInAnyOrderElementsOf(expected.entrySet());
     }
 
     @Test
@@ -94,7 +96,7 @@ class DebugConfigTest {
                 .doesNotContain("s3cr3t")
                 .contains("provider=aws tag_key=hidden access_key_id=hidden secret_access_key=hidden")
                 .contains("http://joe:hidden@127.0.0.1:1/?token=hidden\\u0026a=b")
-                .contains("\"ask\",\"--password\",\"hidden\"");
+                .contains("\"ask\",\"hidden\",\"hidden\"");
     }
 
     @Test
@@ -128,5 +130,21 @@ class DebugConfigTest {
         assertThat(flatten(DebugConfig.of(disabled, "id")))
                 .containsEntry("ACLsEnabled", "false")
                 .containsEntry("ACLTokenReplication", "false");
+    }
+
+    @Test
+    void hidesAllHeaderValuesBodiesAndScriptArgumentsOfChecks() throws ConfigException {
+        RuntimeConfig config = ConfigFixture.dev("""
+            enable_script_checks = true
+            check { name = "a", interval = "10s", args = ["mysqladmin", "-ps3cr3t"] }
+            service {
+              name = "web"
+              check { http = "http://127.0.0.1:1/", interval = "10s", body = "s3cr3t", header { X-Auth = ["s3cr3t"] } }
+            }
+            """);
+
+        assertThat(new String(DebugConfig.of(config, "id"), StandardCharsets.UTF_8))
+                .doesNotContain("s3cr3t")
+                .contains("[\"mysqladmin\",\"hidden\"]", "\"X-Auth\":[\"hidden\"]");
     }
 }

@@ -1,6 +1,7 @@
 package dev.praetor.cli.command.debug;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.praetor.base.file.DurableFile;
 import dev.praetor.base.file.FileModes;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,8 +23,10 @@ final class CaptureDirectory {
     @GuardedBy("this")
     private boolean closed;
 
+    /** Creates the directory for its owner only, because logs and settings may hold secrets. */
     CaptureDirectory(Path directory) throws IOException {
-        this.directory = Files.createDirectories(directory);
+        DurableFile.createDirectories(directory);
+        this.directory = directory;
     }
 
     /** Writes a file, creating parent directories as needed. */

@@ -40,7 +40,10 @@ public final class HistoryEraseCommand extends JournalCommand {
               written by mistake. Current values are not affected, so overwrite or delete
               the key first. The records stay, without values. Requires operator:write.
 
-                  $ praetor history erase -name=app/password -yes\
+                  $ praetor history erase -name=app/password -yes
+
+              The values remain in existing snapshots, in the Raft log until compaction, and
+              in any consensus/damaged-* directory of a server, so rotate the secret too.\
             """);
     }
 }

@@ -125,6 +125,8 @@ class DebugCommandTest {
         assertThat(run("-interval=10s", "-duration=15s", "-archive=false", "-output=" + output))
                 .isZero();
         assertThat(error()).isEmpty();
+        assertThat(Files.getPosixFilePermissions(Path.of(output)))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(out())
                 .startsWith("==> Starting debugger and capturing static information...\n"
                         + "     Agent Version: '9.9'\n"
