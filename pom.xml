@@ -260,6 +260,7 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <swagger-parser-v3.version>2.1.49</swagger-parser-v3.version>
     <kiwi.consul-client.version>1.6.0</kiwi.consul-client.version>
+    <jagged.version>1.0.0</jagged.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jraft.version>1.4.1</jraft.version>
     <!-- Used for both the runtime library and protoc. -->
@@ -453,6 +454,11 @@
         <groupId>org.bitbucket.b_c</groupId>
         <artifactId>jose4j</artifactId>
         <version>${jose4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.exceptionfactory.jagged</groupId>
+        <artifactId>jagged-x25519</artifactId>
+        <version>${jagged.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

@@ -14,5 +14,10 @@
       <artifactId>praetor-model</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <!-- Encrypts snapshots in the age format. -->
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-x25519</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -1,19 +1,11 @@
 #!/bin/bash
 # Saves scheduled snapshots to SeaweedFS and restores one of them. $2 is the weed executable.
 # shellcheck source=/dev/null
-source "${0%/*}/common.sh"
+source "${0%/*}/seaweedfs.sh"
 
-readonly S3=http://127.0.0.1:8333 API=http://127.0.0.1:8500/v1 SECRET=s3cr3t-key
-s3() { curl -sf --aws-sigv4 aws:amz:eu-west-1:s3 -u "id:$SECRET" -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "$@"; }
-keys() { s3 "$S3/backups" | grep -o '<Key>[^<]*' | cut -d '>' -f 2; }
-# SeaweedFS also creates the bucket if the agent's upload arrives first.
-create_bucket() { s3 -X PUT "$S3/backups" || s3 "$S3/backups"; }
+readonly API=http://127.0.0.1:8500/v1
 deleted() { ! keys | grep -x "$1"; }
 
-mkdir data
-cat >s3.json <<EOF
-{"identities": [{"name": "test", "credentials": [{"accessKey": "id", "secretKey": "$SECRET"}], "actions": ["Admin"]}]}
-EOF
 cat >agent.hcl <<EOF
 snapshot_agent {
   embedded = true
@@ -36,9 +28,7 @@ head -c 300000 /dev/urandom >value
 curl -sf -X PUT --data-binary @value "$API/kv/value" >/dev/null
 
 echo '# A success clears the error.'
-"$2" server -ip=127.0.0.1 -ip.bind=127.0.0.1 -dir=data -s3 -s3.config=s3.json -master.peers=none \
-    -master.telemetry=false -master.volumeSizeLimitMB=16 -volume.max=20 -volume.minFreeSpace=0 >weed.log 2>&1 &
-await create_bucket
+start_seaweedfs
 await responds "$API/praetor/backup" '"s3://backups","LastSuccess":"[^"]+","LastError":""'
 
 echo '# Retention deletes old snapshots and nothing else.'

@@ -1,5 +1,6 @@
 package dev.praetor.interop.cloud;
 
+import dev.praetor.interop.agent.Executable;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
 import java.nio.file.Path;
@@ -19,6 +20,18 @@ final class AwsTest {
         Prerequisites.assume(!binary.isEmpty(), "SEAWEEDFS_BINARY is not set");
 
         IsolatedScript.assertPasses("s3.sh", directory, binary);
+    }
+
+    @Test
+    void clusterIsRebuiltFromAnEncryptedBackupInSeaweedFs() {
+        String binary = System.getenv().getOrDefault("SEAWEEDFS_BINARY", "");
+        Prerequisites.assume(!binary.isEmpty(), "SEAWEEDFS_BINARY is not set");
+        ExternalProgram.require("age");
+        IsolatedScript.assertPasses(
+                "rebuild.sh",
+                directory,
+                binary,
+                Executable.root().resolve("docs/operate/failures/rebuild.md").toString());
     }
 
     @Test

@@ -8,10 +8,10 @@ import java.util.List;
  *
  * @param retain how many snapshots each destination keeps; 0 keeps all
  */
-public record BackupPlan(Duration interval, int retain, List<Destination> destinations) {
+public record BackupPlan(Duration interval, int retain, List<Destination> destinations, Recipients recipients) {
 
     /** No snapshots are scheduled. */
-    public static final BackupPlan NONE = new BackupPlan(Duration.ZERO, 0, List.of());
+    public static final BackupPlan NONE = new BackupPlan(Duration.ZERO, 0, List.of(), Recipients.NONE);
 
     public BackupPlan {
         destinations = List.copyOf(destinations);

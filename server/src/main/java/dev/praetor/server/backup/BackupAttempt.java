@@ -1,6 +1,7 @@
 package dev.praetor.server.backup;
 
 import dev.praetor.base.go.FileErrors;
+import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import java.io.IOException;
@@ -21,11 +22,12 @@ public record BackupAttempt(boolean saved, String error) {
     private static final Logger LOG = LoggerFactory.getLogger("agent.snapshot");
     private static final int MAX_ERROR_LENGTH = 1024;
 
-    /** Saves a snapshot, deletes those beyond {@code retain} and logs the outcome. Blocks. */
-    public static BackupAttempt run(Destination destination, SavedSnapshot.Archive source, Instant now, int retain) {
-        String name = SnapshotNames.at(now);
+    /** Saves a snapshot, deletes those that the plan does not retain, and logs the outcome. Blocks. */
+    public static BackupAttempt run(
+            Destination destination, SavedSnapshot.Archive source, Instant now, BackupPlan plan) {
+        String name = plan.recipients().isEmpty() ? SnapshotNames.at(now) : SnapshotNames.encryptedAt(now);
         try {
-            destination.store(name, source);
+            destination.store(name, plan.recipients().encrypt(source));
         } catch (IOException | RuntimeException failure) {
             return failed(destination, false, "failed to save the snapshot: " + describe(failure));
         }
@@ -34,8 +36,8 @@ public record BackupAttempt(boolean saved, String error) {
                 .addKeyValue("name", name)
                 .log("Saved snapshot");
         try {
-            if (retain > 0) {
-                for (String expired : SnapshotNames.expired(destination.list(), name, retain)) {
+            if (plan.retain() > 0) {
+                for (String expired : SnapshotNames.expired(destination.list(), name, plan.retain())) {
                     destination.delete(expired);
                 }
             }

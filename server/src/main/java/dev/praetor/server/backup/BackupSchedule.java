@@ -122,7 +122,7 @@ public final class BackupSchedule {
         Instant started = now();
         BackupAttempt attempt;
         try {
-            attempt = BackupAttempt.run(job.destination, source, started, plan.retain());
+            attempt = BackupAttempt.run(job.destination, source, started, plan);
         } catch (Error failure) {
             Tasks.failed("backup", failure);
             attempt = new BackupAttempt(false, "failed to save the snapshot: " + failure);

@@ -99,7 +99,7 @@ final class EmbeddedBackups implements LeaderTask {
                     .map(each -> guardIfNew(each, statuses))
                     .toList();
             schedule = new BackupSchedule(
-                    new BackupPlan(plan.interval(), plan.retain(), destinations),
+                    new BackupPlan(plan.interval(), plan.retain(), destinations, plan.recipients()),
                     out -> StateArchive.of(consensus.snapshot(), consensus, clock)
                             .writeTo(out),
                     statuses,

@@ -6,16 +6,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Names snapshots {@code consul-UNIXNANOS.snap} and selects those to delete. Pure. */
+/** Names snapshots {@code consul-UNIXNANOS.snap}, plus {@code .age} if encrypted, and selects those to delete. Pure. */
 final class SnapshotNames {
 
-    private static final Pattern NAME = Pattern.compile("consul-[1-9][0-9]{18}\\.snap");
+    private static final Pattern NAME = Pattern.compile("consul-[1-9][0-9]{18}\\.snap(\\.age)?");
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private SnapshotNames() {}
 
     static String at(Instant time) {
         return "consul-" + time.toEpochMilli() * NANOS_PER_MILLI + ".snap";
+    }
+
+    static String encryptedAt(Instant time) {
+        return at(time) + ".age";
     }
 
     static boolean anyBefore(List<String> names, Instant time) {

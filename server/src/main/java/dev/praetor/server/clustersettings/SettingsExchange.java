@@ -60,7 +60,8 @@ final class SettingsExchange {
     Reply<Boolean> synchronize(SettingsState state) {
         Leadership leadership = context.consensus().leadership();
         if (leadership.leading()) {
-            return store(state, settings(state), own.file().server());
+            return store(state, settings(state), own.file().server())
+                    .then(stored -> useFeatures(state).map(_ -> stored));
         }
         boolean known = state.storedOrNone().files().contains(own.file())
                 || state.updateTo(settings(state), local::isExported) == null;
@@ -71,6 +72,14 @@ final class SettingsExchange {
         return context.features()
                 .require(Feature.SETTINGS)
                 .then(_ -> context.peers().call(leadership.leaderId(), SettingsMethods.OFFER, own, TIMEOUT));
+    }
+
+    /** Runs after the settings are stored, for the reason that {@link EncryptedSchedule} gives. */
+    private Reply<Void> useFeatures(SettingsState state) {
+        return EncryptedSchedule.matches(
+                        SettingsState.SCHEDULE, state.storedOrNone().value(SettingsState.SCHEDULE))
+                ? context.features().use(Feature.BACKUP_ENCRYPTION)
+                : Reply.done();
     }
 
     /** Returns whether this server has made an offer. */

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The first file of a server only supplies settings that have never had a value.
  *   <li>Removing the stored value from the last file that has it falls back to another file's value. If there is none,
  *       the cluster stores the removal, and the default applies.
+ *   <li>An unencrypted snapshot schedule replaces an encrypted one only when an edit removes the recipients from the
+ *       last file that has any. Neither a fallback nor an edit of an outdated file ends the encryption.
  * </ul>
  *
  * <p>Following one source server would be simpler, but the operator would have to know which one it is, and its
@@ -63,7 +65,11 @@ final class SettingsMerge {
                     && !Objects.equals(
                             previous.values().get(name), file.values().get(name));
             if (proposal != null && (edited || (value == null && !removals.containsKey(name)))) {
-                values.put(name, proposal);
+                if (!EncryptedSchedule.matches(name, value)
+                        || EncryptedSchedule.matches(name, proposal)
+                        || removesLastRecipients(previous, files.values(), name)) {
+                    values.put(name, proposal);
+                }
             } else if (previous != null && edited && value != null && withdraws(previous, file, name, value)) {
                 if (values.compute(name, (_, _) -> remaining(files.values(), name, value)) == null) {
                     removals.put(name, Removal.REMOVED);
@@ -78,6 +84,13 @@ final class SettingsMerge {
                                 .toList());
     }
 
+    private static boolean removesLastRecipients(
+            @Nullable SettingsFile previous, Collection<SettingsFile> files, String name) {
+        return previous != null
+                && EncryptedSchedule.matches(name, previous.proposal(name))
+                && files.stream().noneMatch(file -> EncryptedSchedule.matches(name, file.proposal(name)));
+    }
+
     /** A new opt-out also withdraws a value whose server is gone. */
     private static boolean withdraws(SettingsFile previous, SettingsFile file, String name, String value) {
         return value.equals(previous.proposal(name)) || file.values().containsKey(name);
@@ -87,6 +100,8 @@ final class SettingsMerge {
         List<String> proposals = files.stream()
                 .map(file -> file.proposal(name))
                 .filter(Objects::nonNull)
+                .filter(proposal ->
+                        !EncryptedSchedule.matches(name, current) || EncryptedSchedule.matches(name, proposal))
                 .toList();
         if (proposals.isEmpty()) {
             return null;

@@ -26,7 +26,7 @@ record SettingsState(
 
     static final SettingsState EMPTY = new SettingsState(null, null, "");
 
-    private static final String SCHEDULE = "snapshot_agent";
+    static final String SCHEDULE = "snapshot_agent";
 
     static SettingsState of(StateReader state) {
         return new SettingsState(SettingsTable.stored(state), BackupTable.shared(state), SettingsTable.export(state));

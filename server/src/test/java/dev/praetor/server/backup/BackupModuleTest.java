@@ -12,6 +12,7 @@ import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.LocalDestination;
+import dev.praetor.protocol.snapshot.Recipients;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.backup.BackupStateModule;
@@ -48,7 +49,7 @@ class BackupModuleTest {
 
     @Test
     void clusterWithoutAScheduleCanStillBeDowngraded() {
-        server.node.backups().configure(new BackupConfig("", false, _ -> BackupPlan.NONE), "");
+        server.node.backups().configure(new BackupConfig("", false, Recipients.NONE, _ -> BackupPlan.NONE), "");
         server.advance(Duration.ofMinutes(1));
 
         assertThat(reports()).isEmpty();
@@ -63,7 +64,7 @@ class BackupModuleTest {
                 .whenDone(_ -> {});
         assertThat(reports()).hasSize(1);
 
-        server.node.backups().configure(new BackupConfig("", false, _ -> BackupPlan.NONE), "");
+        server.node.backups().configure(new BackupConfig("", false, Recipients.NONE, _ -> BackupPlan.NONE), "");
 
         assertThat(reports()).isEmpty();
     }
@@ -75,10 +76,12 @@ class BackupModuleTest {
         ManualClock clock = new ManualClock(start.toEpochMilli());
         var guarded = new GuardedDestination(
                 new LocalDestination(directory), server.node.consensus()::snapshot, start, clock);
-        assertThat(BackupAttempt.run(guarded, _ -> {}, start, 1).error()).contains("the cluster is empty");
+        assertThat(BackupAttempt.run(guarded, _ -> {}, start, BackupPlan.NONE).error())
+                .contains("the cluster is empty");
 
         clock.advance(Duration.ofDays(1));
-        assertThat(BackupAttempt.run(guarded, _ -> {}, start, 1).saved()).isTrue();
+        assertThat(BackupAttempt.run(guarded, _ -> {}, start, BackupPlan.NONE).saved())
+                .isTrue();
     }
 
     @Test

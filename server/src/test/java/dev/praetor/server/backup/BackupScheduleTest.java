@@ -10,6 +10,7 @@ import dev.praetor.model.backup.BackupStatus;
 import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.protocol.snapshot.LocalDestination;
+import dev.praetor.protocol.snapshot.Recipients;
 import dev.praetor.protocol.snapshot.SavedSnapshot;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -40,7 +41,7 @@ class BackupScheduleTest {
 
     private BackupSchedule start(int retain, List<BackupStatus> previous, Destination... destinations) {
         BackupSchedule schedule = new BackupSchedule(
-                new BackupPlan(INTERVAL, retain, List.of(destinations)),
+                new BackupPlan(INTERVAL, retain, List.of(destinations), Recipients.NONE),
                 CONTENT,
                 previous,
                 clock,
@@ -175,7 +176,7 @@ class BackupScheduleTest {
             throw new IOException("connection reset");
         };
 
-        assertThat(BackupAttempt.run(local, failing, START, 1))
+        assertThat(BackupAttempt.run(local, failing, START, new BackupPlan(INTERVAL, 1, List.of(), Recipients.NONE)))
                 .isEqualTo(new BackupAttempt(false, "failed to save the snapshot: connection reset"));
         assertThat(local.list()).containsExactlyInAnyOrder(nameAfter(-2), nameAfter(-1));
     }

@@ -172,4 +172,39 @@ class SettingsMergeTest {
     private static StoredSettings without(StoredSettings stored, String server) {
         return SettingsMerge.retain(stored, List.of(server.equals("a") ? "b" : "a"));
     }
+
+    /** The schedules {@code e1} and {@code e2} have recipients, and {@code p1} and {@code p2} have none. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        a=p1 b=p1 a=e1      | e1
+        a=e1 b=p1 b=p2      | e1
+        a=e1 b=- !a b=p1    | e1
+        a=e1 b=p1 b=e2      | e2
+        a=e1 b=p1 a=-       |
+        a=e1 b=p1 c=e2 a=-  | e2
+        a=e1 b=e1 a=p1      | e1
+        a=e1 b=e1 a=p1 b=p1 | p1
+        a=e1 b=- !a a=p1    | p1
+        a=e1 b=p1 !b b=p2   | e1
+        a=e1 b:p1           | p1
+        """)
+    void onlyRemovingTheLastRecipientsOrAnAdoptionEndsEncryption(String steps, @Nullable String expected) {
+        StoredSettings stored = StoredSettings.NONE;
+        for (String step : steps.split(" ", -1)) {
+            if (step.startsWith("!")) {
+                stored = SettingsMerge.retain(stored, List.of(step.equals("!a") ? "b" : "a"));
+            } else {
+                SettingsFile file = new SettingsFile(step.substring(0, 1), schedule(step.substring(2)));
+                stored = step.contains(":") ? SettingsMerge.adopt(stored, file) : SettingsMerge.merge(stored, file);
+            }
+        }
+        assertThat(stored.values()).isEqualTo(expected == null ? Map.of() : schedule(expected));
+    }
+
+    private static Map<String, String> schedule(String name) {
+        String field = name.startsWith("e") ? "recipients" : "service";
+        return name.equals("-")
+                ? Map.of()
+                : Map.of("snapshot_agent", "{\"Snapshot\":{\"" + field + "\":[\"" + name + "\"]}}");
+    }
 }

@@ -440,4 +440,28 @@ class SettingsModuleTest {
             assertThat(keys).containsExactly("secrets/after");
         }
     }
+
+    @Test
+    void recipientsReachAnOlderServerAtOnceAndAreAFirstUseAfterItsUpgrade() {
+        servers.add(cluster.start(0));
+        servers.add(cluster.start(1));
+        cluster.release = new ServerRelease(Set.of(Feature.SETTINGS), List.of());
+        start();
+        configure(servers.get(0), Map.of());
+        configure(servers.get(1), Map.of());
+        Agent older = configure(servers.get(2), Map.of(SCHEDULE, "{}"));
+        Map<String, String> encrypted = Map.of(SCHEDULE, "{\"snapshot\":{\"recipients\":[\"age1\"]}}");
+
+        configure(servers.get(0), encrypted);
+        assertThat(older.applied).isEqualTo(encrypted);
+        assertThat(UsedFeatures.contains(servers.get(0).node.consensus().snapshot(), Feature.BACKUP_ENCRYPTION))
+                .isFalse();
+
+        servers.removeLast().close();
+        cluster.release = ServerRelease.CURRENT;
+        start();
+        configure(servers.get(2), Map.of());
+        assertThat(UsedFeatures.contains(servers.get(0).node.consensus().snapshot(), Feature.BACKUP_ENCRYPTION))
+                .isTrue();
+    }
 }

@@ -28,7 +28,12 @@ final class FreeFormBlock {
 
     FreeFormBlock(String path, Map<String, Object> fields) {
         this.path = path;
-        this.fields.putAll(fields);
+        // Sources may spell a block's name in different cases, and neither may lose its fields.
+        fields.forEach((key, value) -> this.fields.compute(
+                key,
+                (_, earlier) -> earlier instanceof Map<?, ?> && value instanceof Map<?, ?>
+                        ? Merge.of(Settings.mapOf(earlier), Settings.mapOf(value))
+                        : value));
     }
 
     private @Nullable Object find(String key) {
@@ -41,6 +46,7 @@ final class FreeFormBlock {
     <T> T get(Key<T> key) throws ConfigException {
         Object value = switch (key.kind()) {
             case STRING -> text(key.name(), (String) key.defaultValue());
+            case STRINGS -> strings(key.name(), (List<String>) key.defaultValue());
             case BOOL -> flag(key.name(), (Boolean) key.defaultValue());
             case INT -> count(key.name(), (Integer) key.defaultValue());
             case DURATION -> duration(key.name(), (Duration) key.defaultValue());
@@ -54,6 +60,17 @@ final class FreeFormBlock {
             case null -> defaultValue;
             case String text -> text.isEmpty() ? defaultValue : text;
             default -> throw invalid(key, "must be a string");
+        };
+    }
+
+    /** Rejects an empty list, which usually comes from a template with a missing variable. */
+    private List<String> strings(String key, List<String> defaultValue) throws ConfigException {
+        return switch (find(key)) {
+            case null -> defaultValue;
+            case List<?> list
+            when !list.isEmpty() && list.stream().allMatch(String.class::isInstance) ->
+                list.stream().map(String::valueOf).toList();
+            default -> throw invalid(key, "must be a list of one or more strings");
         };
     }
 

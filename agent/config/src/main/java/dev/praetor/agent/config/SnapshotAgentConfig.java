@@ -14,6 +14,7 @@ import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.protocol.snapshot.LocalDestination;
+import dev.praetor.protocol.snapshot.Recipients;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,10 +95,11 @@ public record SnapshotAgentConfig(
     /** Returns a server's validated block in the form that it shares with other servers. */
     public static BackupConfig embedded(Settings settings, Map<String, String> environment) throws ConfigException {
         Function<String, BackupPlan> parser = json -> parse(json, environment);
-        if (embeddedPlan(settings, environment).destinations().isEmpty()) {
-            return new BackupConfig("", settings.has(ServerKeys.SNAPSHOT_AGENT), parser);
+        BackupPlan own = embeddedPlan(settings, environment);
+        if (own.destinations().isEmpty()) {
+            return new BackupConfig("", settings.has(ServerKeys.SNAPSHOT_AGENT), Recipients.NONE, parser);
         }
-        return new BackupConfig(shared(settings), false, parser);
+        return new BackupConfig(shared(settings), false, own.recipients(), parser);
     }
 
     /** Returns the part of a server's block that the cluster stores. It excludes the ACL token. */
@@ -175,7 +177,8 @@ public record SnapshotAgentConfig(
                 new BackupPlan(
                         interval(snapshot),
                         snapshot.get(SnapshotKeys.RETAIN),
-                        destinations.isEmpty() ? defaultDestinations : destinations),
+                        destinations.isEmpty() ? defaultDestinations : destinations,
+                        recipients(snapshot)),
                 snapshot.get(SnapshotKeys.STALE),
                 root.get(SnapshotKeys.DATACENTER),
                 daemon(snapshot),
@@ -199,6 +202,14 @@ public record SnapshotAgentConfig(
                     "must be at least " + GoDuration.format(MIN_INTERVAL) + ", not " + GoDuration.format(interval));
         }
         return interval;
+    }
+
+    private static Recipients recipients(FreeFormBlock snapshot) throws ConfigException {
+        try {
+            return new Recipients(snapshot.get(SnapshotKeys.RECIPIENTS));
+        } catch (IllegalArgumentException invalid) {
+            throw snapshot.invalid(SnapshotKeys.RECIPIENTS, "is invalid: " + invalid.getMessage());
+        }
     }
 
     private static Daemon daemon(FreeFormBlock snapshot) throws ConfigException {

@@ -146,7 +146,11 @@ final class SourceDecoder {
 
     private @Nullable Object value(KeyTable.Entry key, Object raw, String path) {
         return switch (key.kind()) {
-            case ANY -> freeForm(raw, path, FreeFormValues::map);
+            case ANY ->
+                freeForm(
+                        raw,
+                        path,
+                        path.equalsIgnoreCase("snapshot_agent") ? SnapshotAgentSource::normalize : FreeFormValues::map);
             case BOOL -> scalar(raw) instanceof Boolean flag ? flag : typeError(path, "bool", scalar(raw));
             case STRING, DURATION -> string(unwrap(raw), path);
             case INT -> integer(scalar(raw), path);

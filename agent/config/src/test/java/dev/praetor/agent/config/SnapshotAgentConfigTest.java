@@ -8,6 +8,7 @@ import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.Destination;
 import dev.praetor.protocol.snapshot.LocalDestination;
+import dev.praetor.protocol.snapshot.Recipients;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotAgentConfigTest {
+
+    private static final String KEY = "age1x39yzk9654cp267nu07h2lne5wmg2vpnl7qgtkugk7pasxtc4exs9x55ud";
+    private static final String OTHER_KEY = "age1wv0mxqfg9pr9jaaxtxlrmnpfr773gct7ez493wpmn90k6c7yvuuqvfrrt2";
 
     @TempDir
     private Path directory;
@@ -98,7 +103,8 @@ class SnapshotAgentConfigTest {
             """;
         SnapshotAgentConfig config = load("a.json", json, Map.of());
         assertThat(config.plan())
-                .isEqualTo(new BackupPlan(Duration.ofHours(2), 5, List.of(new LocalDestination(Path.of("/local")))));
+                .isEqualTo(new BackupPlan(
+                        Duration.ofHours(2), 5, List.of(new LocalDestination(Path.of("/local"))), Recipients.NONE));
         assertThat(config.stale()).isTrue();
         assertThat(config.connection()).isEqualTo(Map.of("http-addr", "10.0.0.1:8500", "token", "t"));
         assertThat(config.daemon())
@@ -122,7 +128,8 @@ class SnapshotAgentConfigTest {
     @Test
     void snapshotAgentDefaultsToTheWorkingDirectoryButNeedsABlockInItsFiles() throws ConfigException {
         assertThat(SnapshotAgentConfig.load(List.of(), Map.of(), Map.of()).plan())
-                .isEqualTo(new BackupPlan(Duration.ofHours(1), 30, List.of(new LocalDestination(Path.of(".")))));
+                .isEqualTo(new BackupPlan(
+                        Duration.ofHours(1), 30, List.of(new LocalDestination(Path.of("."))), Recipients.NONE));
         assertThatThrownBy(() -> load("a.hcl", "server = true", Map.of()))
                 .hasMessageContaining("no snapshot_agent block");
     }
@@ -135,6 +142,10 @@ class SnapshotAgentConfigTest {
         snapshot { interval = "1ms" }     | snapshot.interval must be at least 100ms, not 1ms
         snapshot { retain = -1 }          | snapshot.retain must be a whole number of 0 or more, not "-1"
         snapshot { retain = 1 }           | backup_destinations must have a local_storage or aws_storage when embedded is true
+        snapshot { recipients = [] }      | snapshot.recipients must be a list of one or more strings
+        snapshot { recipients = [""] }    | snapshot.recipients is invalid: key 1 is not an X25519 public key; use the age1... key that age-keygen prints
+        snapshot { recipients = ["age1x"] } | snapshot.recipients is invalid: key 1 ("age1x") is not a valid X25519 public key; check it for typos
+        snapshot { recipients = ["AGE-SECRET-KEY-1X"] } | snapshot.recipients is invalid: key 1 is a private key; use its public key, which age-keygen -y prints
         local_storage = "/b"              | local_storage must be a block
         google_storage { bucket = "b" }   | google_storage is not supported; use local_storage or aws_storage
         aws_storage { s3_region = "r" }   | aws_storage.s3_bucket is required
@@ -154,5 +165,32 @@ class SnapshotAgentConfigTest {
                 "snapshot_agent { embedded = true, snapshot { retian = 1 } }",
                 "invalid config key snapshot_agent.snapshot.retian");
         assertRejected("snapshot_agent { embedded = \"true\" }", "snapshot_agent.embedded must be true or false");
+    }
+
+    @Test
+    void sharesTheRecipients() throws ConfigException {
+        String block = "snapshot_agent { embedded = true, local_storage { path = \"/b\" }, snapshot { recipients = [\""
+                + KEY + "\"] } }";
+
+        assertThat(embedded(block).recipients().keys()).containsExactly(KEY);
+        assertThat(serverConfig(block).recipients().keys()).containsExactly(KEY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "snapshot { recipients = [\"KEY\"] }",
+                "Snapshot { Recipients = [\"KEY\"] }",
+                "snapshot { recipients = \"KEY\" }\nsnapshot { retain = 1 }"
+            })
+    void flagsNeverDropTheRecipientsOfAFile(String fields) throws IOException, ConfigException {
+        String file = "snapshot_agent { " + fields.replace("KEY", KEY) + " }";
+        BackupPlan once =
+                load("a.hcl", file, Map.of("snapshot", Map.of("interval", "0"))).plan();
+        BackupPlan added = load("a.hcl", file, Map.of("snapshot", Map.of("recipients", List.of(OTHER_KEY))))
+                .plan();
+
+        assertThat(once.recipients().keys()).containsExactly(KEY);
+        assertThat(added.recipients().keys()).containsExactly(KEY, OTHER_KEY);
     }
 }

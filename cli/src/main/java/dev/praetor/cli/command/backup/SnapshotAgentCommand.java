@@ -7,13 +7,16 @@ import dev.praetor.agent.start.StartException;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.client.ClientFlags;
 import dev.praetor.cli.client.CommandSetup;
+import dev.praetor.cli.client.Target;
 import dev.praetor.cli.command.Command;
+import dev.praetor.cli.command.snapshot.SnapshotDownload;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.Destination;
+import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.server.backup.BackupAttempt;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,19 +62,20 @@ public final class SnapshotAgentCommand implements Command {
         try (Logs logs = Logs.open(config.logging(), "consul-snapshot", terminal.out());
                 AgentConnection agent = new AgentConnection(client, config, terminal)) {
             logs.start();
-            SnapshotDownload source = new SnapshotDownload(agent, config.stale());
+            Target target = agent.inDatacenter("/v1/snapshot");
+            SavedSnapshot.Archive source = out ->
+                    SnapshotDownload.copy(agent.client(), config.stale() ? target.with("stale", "") : target, out);
             return config.plan().interval().isZero()
                     ? saveOnce(config.plan(), source, terminal)
                     : runDaemon(new SnapshotDaemon(agent, config.daemon(), config.plan(), source), terminal);
         }
     }
 
-    private static int saveOnce(BackupPlan plan, SnapshotDownload source, Terminal terminal) {
+    private static int saveOnce(BackupPlan plan, SavedSnapshot.Archive source, Terminal terminal) {
         int exitCode = 0;
         Instant now = Instant.now();
         for (Destination destination : plan.destinations()) {
-            String error =
-                    BackupAttempt.run(destination, source, now, plan.retain()).error();
+            String error = BackupAttempt.run(destination, source, now, plan).error();
             if (!error.isEmpty()) {
                 terminal.error().println("Error at " + destination.name() + ": " + error);
                 exitCode = 1;

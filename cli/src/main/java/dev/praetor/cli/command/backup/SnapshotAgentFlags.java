@@ -30,6 +30,12 @@ final class SnapshotAgentFlags {
                 "snapshot.interval",
                 "The `time` between snapshots. 0 saves one snapshot and exits. The default is 1h.");
         count("retain", "snapshot.retain", "The `number` of snapshots to keep. 0 keeps all. The default is 30.");
+        byKey.put(
+                "snapshot.recipients",
+                flags.list(
+                        "recipient",
+                        "Encrypts snapshots to this age public `key`, and to those in the files. May be repeated."));
+        flags.extensions("recipient");
         text(
                 "lock-key",
                 "snapshot.lock_key",

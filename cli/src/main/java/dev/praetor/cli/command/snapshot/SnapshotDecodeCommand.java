@@ -5,6 +5,7 @@ import dev.praetor.cli.command.ReportFormat;
 import dev.praetor.cli.flag.FlagSet;
 import dev.praetor.cli.format.Help;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.model.snapshot.SnapshotMetaCodec;
 import dev.praetor.model.wire.JsonWriter;
 import dev.praetor.state.snapshot.StateStream;
@@ -20,24 +21,29 @@ public final class SnapshotDecodeCommand implements Command {
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         String file = FileArgument.parse(arguments, flags, terminal);
-        // The first pass verifies the snapshot and reads its metadata. The second prints the records.
-        SnapshotReadResult<Terminal> verified = new SnapshotReadResult<>(terminal);
-        SnapshotReadResult<Terminal> printed = new SnapshotReadResult<>(terminal);
-        try (InputStream first = SnapshotInputFile.open(file);
-                InputStream second = SnapshotInputFile.open(file)) {
-            verified.read(first, (_, state) -> {});
-            if (verified.error().isEmpty()) {
-                line(terminal, "SnapshotHeader", JsonWriter.encode(verified.meta(), SnapshotMetaCodec.INSTANCE));
-                printed.read(second, SnapshotDecodeCommand::print);
+        SnapshotReadResult<Terminal> result = new SnapshotReadResult<>(terminal);
+        try (InputStream first = SnapshotInputFile.openArgument(file, "decode", terminal)) {
+            if (SnapshotInputFile.isRegular(file)) {
+                // The first pass verifies the snapshot and reads its metadata. The second prints the records.
+                try (InputStream second = SnapshotInputFile.open(file)) {
+                    result.read(first, (_, _) -> {});
+                    if (result.error().isEmpty()) {
+                        header(terminal, result.meta());
+                        result.read(second, SnapshotDecodeCommand::print);
+                    }
+                }
+            } else {
+                // A pipe is verified as it is printed, because a temporary copy would put decrypted secrets on disk.
+                result.read(first, meta -> header(terminal, meta), SnapshotDecodeCommand::print);
             }
         } catch (IOException missing) {
             return terminal.fail("Error opening snapshot file: " + missing.getMessage());
         }
-        String problem = verified.error() + printed.error();
-        if (!problem.isEmpty()) {
-            return terminal.fail(problem);
-        }
-        return 0;
+        return result.error().isEmpty() ? 0 : terminal.fail(result.error());
+    }
+
+    private static void header(Terminal terminal, SnapshotMeta meta) {
+        line(terminal, "SnapshotHeader", JsonWriter.encode(meta, SnapshotMetaCodec.INSTANCE));
     }
 
     private static void print(Terminal terminal, InputStream state) throws IOException {
@@ -70,7 +76,11 @@ public final class SnapshotDecodeCommand implements Command {
               the type and data of each record. The output includes secrets, such as ACL
               tokens.
 
-                  $ praetor snapshot decode backup.snap\
+                  $ praetor snapshot decode backup.snap
+
+              If FILE is -, reads standard input. Use this for an encrypted snapshot:
+
+                  $ age -d -i KEY backup.snap.age | praetor snapshot decode -\
             """, new FlagSet(), flags);
     }
 }

@@ -1,6 +1,8 @@
 package dev.praetor.cli.command.snapshot;
 
 import dev.praetor.base.go.FileErrors;
+import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.state.snapshot.archive.ArchiveInput;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -11,7 +13,44 @@ import java.nio.file.Path;
 /** Opens snapshot files, reporting errors with Go's wording. */
 final class SnapshotInputFile {
 
+    private static final String STANDARD_INPUT = "-";
+
     private SnapshotInputFile() {}
+
+    /** Returns whether a FILE argument has a length and can be read twice, unlike a pipe. */
+    static boolean isRegular(String name) {
+        return !name.equals(STANDARD_INPUT) && Files.isRegularFile(Path.of(name));
+    }
+
+    /**
+     * Opens a FILE argument, where {@code -} is standard input.
+     *
+     * @param command the subcommand to suggest for an encrypted file
+     */
+    static InputStream openArgument(String name, String command, Terminal terminal) throws IOException {
+        boolean piped = name.equals(STANDARD_INPUT);
+        InputStream source = piped ? terminal.in() : open(name);
+        if (source instanceof Directory) {
+            return source;
+        }
+        ArchiveInput input = new ArchiveInput(source);
+        try {
+            if (piped && input.isEmpty()) {
+                throw new IOException("standard input is empty");
+            }
+            if (input.isEncrypted()) {
+                // The options are not repeated, because they may include a token.
+                throw new IOException((piped ? "standard input" : name)
+                        + " is encrypted. Decrypt it with your private key, and keep any options before the final -:"
+                        + "\n  age -d -i KEY " + (name.matches("[\\w./][\\w./-]*") ? name : "FILE")
+                        + " | praetor snapshot " + command + " -");
+            }
+            return input;
+        } catch (IOException unusable) {
+            input.close();
+            throw unusable;
+        }
+    }
 
     /**
      * Opens a snapshot file for reading.

@@ -27,7 +27,7 @@ public final class SnapshotInspectCommand implements Command {
         String file = FileArgument.parse(arguments, flags, terminal);
         SnapshotReadResult<SnapshotStats> read =
                 new SnapshotReadResult<>(new SnapshotStats(details.get(), depth.get(), filter.get()));
-        try (InputStream input = SnapshotInputFile.open(file)) {
+        try (InputStream input = SnapshotInputFile.openArgument(file, "inspect", terminal)) {
             Path path = Path.of(file);
             if (String.valueOf(path.getFileName()).equalsIgnoreCase("state.bin")) {
                 read.readUnpacked(input, path.resolveSibling("meta.json"), SnapshotStats::read);
@@ -59,6 +59,10 @@ public final class SnapshotInspectCommand implements Command {
               Shows a snapshot's metadata, and the number and size of its records by type.
 
                   $ praetor snapshot inspect backup.snap
+
+              If FILE is -, reads standard input. Use this for an encrypted snapshot:
+
+                  $ age -d -i KEY backup.snap.age | praetor snapshot inspect -
 
               FILE can also be the state.bin of an unpacked snapshot, or of a snapshot in
               Consul's data directory. Its meta.json must be in the same directory.\

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /**
  * The result of reading a snapshot's state, or the reason that it failed. If the archive is corrupt and its state is
@@ -35,8 +36,13 @@ final class SnapshotReadResult<T> {
 
     /** Reads a snapshot. Errors are available from {@link #error}. */
     void read(InputStream archive, StateReader<T> reader) {
+        read(archive, _ -> {}, reader);
+    }
+
+    /** Also passes on the unverified metadata as it is read. */
+    void read(InputStream archive, Consumer<SnapshotMeta> metaConsumer, StateReader<T> reader) {
         try {
-            meta = ArchiveReader.read(archive, state -> {
+            meta = ArchiveReader.read(archive, metaConsumer, state -> {
                         try {
                             reader.read(result, state);
                         } catch (ArchiveException corrupt) {

@@ -38,14 +38,13 @@ public final class SnapshotRestoreCommand implements Command {
         List<String> rest = requests.parse(arguments, terminal);
         String file = FileArgument.of(rest, terminal);
         ConsulClient client = requests.connect(terminal);
-        try (InputStream archive = SnapshotInputFile.open(file)) {
+        try (InputStream archive = SnapshotInputFile.openArgument(file, "restore", terminal)) {
             Target target = requests.target(SnapshotSaveCommand.PATH, terminal);
             if (skipUnknown.get()) {
                 target = target.with(SKIP_UNKNOWN, "true");
             }
             AgentResponse response;
-            // A pipe has no length.
-            long size = new File(file).length();
+            long size = SnapshotInputFile.isRegular(file) ? new File(file).length() : 0;
             try (Progress progress = Progress.start(terminal, done -> status(done, size))) {
                 response = client.put(target, progress.counting(archive)).requireSuccess();
             }
@@ -83,7 +82,11 @@ public final class SnapshotRestoreCommand implements Command {
               queries, ACLs and everything else) with the contents of a snapshot. The
               restore is atomic: if it fails, nothing changes.
 
-                  $ praetor snapshot restore backup.snap\
+                  $ praetor snapshot restore backup.snap
+
+              If FILE is -, reads standard input. Use this for an encrypted snapshot:
+
+                  $ age -d -i KEY backup.snap.age | praetor snapshot restore -\
             """);
     }
 }

@@ -10,18 +10,21 @@ import dev.praetor.cli.flag.Setting;
 import dev.praetor.cli.format.Fields;
 import dev.praetor.cli.terminal.Progress;
 import dev.praetor.cli.terminal.Terminal;
+import dev.praetor.protocol.snapshot.Recipients;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code snapshot save}: saves a snapshot of the cluster state. The file gets its final name only after it has been
- * read back and verified.
+ * verified: by reading it back or, if it is encrypted, as it arrives.
  */
 public final class SnapshotSaveCommand implements Command {
 
@@ -32,16 +35,28 @@ public final class SnapshotSaveCommand implements Command {
             "append-filename",
             "Adds the agent's version, its datacenter or both to the file name. Takes a comma-separated "
                     + "list of version and dc.");
+    private final Setting<List<String>> keys =
+            flags.list("recipient", "Encrypts the snapshot to this age public `key`. May be repeated.");
     private final ScopedRequests requests = ScopedRequests.forDatacenter(flags);
+
+    public SnapshotSaveCommand() {
+        flags.extensions("recipient");
+    }
 
     @Override
     public int run(List<String> arguments, Terminal terminal) {
         List<String> rest = requests.parse(arguments, terminal);
         String file = FileArgument.of(rest, terminal);
-        return save(requests.connect(terminal), file, terminal);
+        Recipients recipients;
+        try {
+            recipients = new Recipients(keys.get());
+        } catch (IllegalArgumentException invalid) {
+            return terminal.fail("Invalid -recipient: " + invalid.getMessage());
+        }
+        return save(requests.connect(terminal), file, recipients, terminal);
     }
 
-    private int save(ConsulClient client, String file, Terminal terminal) {
+    private int save(ConsulClient client, String file, Recipients recipients, Terminal terminal) {
         String name;
         try {
             name = append.get().isEmpty() ? file : appendToFileName(client, file);
@@ -51,17 +66,26 @@ public final class SnapshotSaveCommand implements Command {
         }
         try (UnverifiedFile unverified = new UnverifiedFile(name)) {
             Target target = requests.read(PATH, terminal);
+            AtomicLong index = new AtomicLong();
             try (Progress progress = Progress.start(terminal, done -> "Saving snapshot: " + Progress.bytes(done, 0))) {
-                client.get(target, progress.counting(unverified)).requireSuccess();
-            } catch (ClientException e) {
+                OutputStream out = progress.counting(unverified);
+                if (recipients.isEmpty()) {
+                    client.get(target, out).requireSuccess();
+                } else {
+                    recipients
+                            .encrypt(plain -> index.set(SnapshotDownload.copy(client, target, plain)))
+                            .writeTo(out);
+                }
+            } catch (ClientException | IOException e) {
                 return terminal.fail(
                         unverified.error().isEmpty()
                                 ? "Error saving snapshot: " + e.getMessage()
                                 : "Error writing unverified snapshot file: " + unverified.error());
             }
-            long index;
             try {
-                index = verify(unverified.finish(), terminal);
+                if (recipients.isEmpty()) {
+                    index.set(verify(unverified.finish(), terminal));
+                }
             } catch (IOException corrupt) {
                 return terminal.fail("Error verifying snapshot file: " + corrupt.getMessage());
             }
@@ -71,7 +95,7 @@ public final class SnapshotSaveCommand implements Command {
                 return terminal.fail(
                         "Error renaming \"" + name + ".unverified\" to \"" + name + "\": " + cause.getMessage());
             }
-            terminal.out().println("Saved and verified snapshot to index " + Long.toUnsignedString(index));
+            terminal.out().println("Saved and verified snapshot to index " + Long.toUnsignedString(index.get()));
             return 0;
         }
     }
@@ -113,6 +137,10 @@ public final class SnapshotSaveCommand implements Command {
               it.
 
                   $ praetor snapshot save backup.snap
+
+              To encrypt the file, pass one or more public keys from age-keygen:
+
+                  $ praetor snapshot save -recipient=age1... backup.snap.age
 
               With -stale, any server can provide the snapshot from its own state. Use this
               when the cluster has no leader.\

@@ -3,6 +3,7 @@ package dev.praetor.cli.command.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.cli.CommandLine;
+import dev.praetor.cli.FakeAgent;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.snapshot.SnapshotMeta;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the offline snapshot commands on a Consul 1.21.4 snapshot and compares their output with Consul's (cli.md 2.5).
@@ -53,10 +56,14 @@ class SnapshotCommandsTest {
     }
 
     private static Result run(String command, String... arguments) {
+        return pipe(new byte[0], command, arguments);
+    }
+
+    private static Result pipe(byte[] input, String command, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream error = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(
-                InputStream.nullInputStream(),
+                new ByteArrayInputStream(input),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(error, true, StandardCharsets.UTF_8),
                 Map.of());
@@ -152,5 +159,48 @@ class SnapshotCommandsTest {
                 .contains("{\"Data\":{\"LockIndex\":0,\"Key\":\"a/b\",\"Flags\":18446744073709551615,"
                         + "\"Value\":\"aGVsbG8=\",\"CreateIndex\":43,\"ModifyIndex\":43},\"Type\":\"KVS\"}")
                 .contains("{\"Data\":{\"Key\":\"acl-auth-methods\",\"Value\":154},\"Type\":\"Index\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"inspect", "decode"})
+    void readsStandardInputLikeAFile(String command) throws IOException {
+        byte[] whole = resource("full-1.21.4.snap");
+
+        assertThat(pipe(whole, command, "-"))
+                .isEqualTo(new Result(0, run(command, archive).out(), ""));
+        assertThat(pipe(Arrays.copyOf(whole, whole.length - 1), command, "-").exit())
+                .isEqualTo(1);
+        assertThat(run(command, "-"))
+                .isEqualTo(new Result(1, "", "Error opening snapshot file: standard input is empty\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"age-encryption.org/v1\n", "\n-----BEGIN AGE ENCRYPTED FILE-----\n"})
+    void printsTheCommandForAnEncryptedFile(String start) throws IOException {
+        Path file = Files.writeString(directory.resolve("a.age"), start);
+
+        for (String command : List.of("inspect", "decode")) {
+            assertThat(run(command, file.toString()).error())
+                    .contains(file + " is encrypted")
+                    .endsWith(" | praetor snapshot " + command + " -\n");
+            assertThat(pipe(Files.readAllBytes(file), command, "-").error())
+                    .contains("standard input is encrypted", "age -d -i KEY FILE |");
+        }
+    }
+
+    @Test
+    void encryptedSaveKeepsThePreviousFileIfAKeyOrTheDownloadIsInvalid() throws IOException {
+        try (FakeAgent agent = new FakeAgent()) {
+            agent.respond("GET /v1/snapshot", "this is not a snapshot");
+            String address = "-http-addr=" + agent.address();
+            String recipient = "-recipient=age1x39yzk9654cp267nu07h2lne5wmg2vpnl7qgtkugk7pasxtc4exs9x55ud";
+
+            assertThat(run("save", address, recipient, archive))
+                    .isEqualTo(new Result(
+                            1, "", "Error saving snapshot: failed to decompress snapshot: gzip: invalid header\n"));
+            assertThat(run("save", address, "-recipient=", archive).error()).startsWith("Invalid -recipient: key 1 ");
+        }
+        assertThat(directory.toFile().list()).containsExactly("full.snap");
+        assertThat(Path.of(archive)).hasBinaryContent(resource("full-1.21.4.snap"));
     }
 }

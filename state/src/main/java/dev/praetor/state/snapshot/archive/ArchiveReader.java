@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.DigestInputStream;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +29,15 @@ public final class ArchiveReader {
 
     private static final SnapshotMeta NO_META = SnapshotMetaCodec.INSTANCE.zero();
 
+    private final Consumer<SnapshotMeta> metaConsumer;
     private final StateConsumer consumer;
     private final Checksums sums = new Checksums(List.of(META, STATE));
     private final ByteArrayOutputStream checksumList = new ByteArrayOutputStream();
     private SnapshotMeta meta = NO_META;
     private long stateSize = -1;
 
-    private ArchiveReader(StateConsumer consumer) {
+    private ArchiveReader(Consumer<SnapshotMeta> metaConsumer, StateConsumer consumer) {
+        this.metaConsumer = metaConsumer;
         this.consumer = consumer;
     }
 
@@ -64,8 +67,14 @@ public final class ArchiveReader {
      * @throws IOException if the stream fails
      */
     public static Contents read(InputStream archive, StateConsumer consumer) throws IOException {
+        return read(archive, _ -> {}, consumer);
+    }
+
+    /** Like {@link #read(InputStream, StateConsumer)}, but also passes on the unverified metadata as it is read. */
+    public static Contents read(InputStream archive, Consumer<SnapshotMeta> metaConsumer, StateConsumer consumer)
+            throws IOException {
         try (Gunzip decompressed = open(archive)) {
-            ArchiveReader reader = new ArchiveReader(consumer);
+            ArchiveReader reader = new ArchiveReader(metaConsumer, consumer);
             try {
                 reader.readTar(decompressed);
             } catch (ArchiveException corrupt) {
@@ -77,8 +86,13 @@ public final class ArchiveReader {
     }
 
     private static Gunzip open(InputStream archive) throws IOException {
+        ArchiveInput input = new ArchiveInput(archive);
+        if (input.isEncrypted()) {
+            throw new ArchiveException(
+                    "the snapshot is encrypted; restore it with: age -d -i KEY FILE | praetor snapshot restore -");
+        }
         try {
-            return new Gunzip(archive);
+            return new Gunzip(input);
         } catch (ArchiveException corrupt) {
             throw corrupt.withPrefix("failed to decompress snapshot: ");
         }
@@ -126,6 +140,7 @@ public final class ArchiveReader {
 
     private void readMeta(InputStream content) throws IOException {
         meta = readUnpackedMeta(new DigestInputStream(content, sums.of(META)));
+        metaConsumer.accept(meta);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.praetor.agent.config.key;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The fields of {@link ServerKeys#SNAPSHOT_AGENT}, each named within its own block. They are not in {@link AllKeys}: an
@@ -25,6 +26,7 @@ public final class SnapshotKeys {
     // The snapshot block.
     public static final Key<Duration> INTERVAL = KEYS.duration("interval", Duration.ofHours(1));
     public static final Key<Integer> RETAIN = KEYS.integer("retain", 30);
+    public static final Key<List<String>> RECIPIENTS = KEYS.strings("recipients", List.of());
     public static final Key<Boolean> STALE = KEYS.flag("stale", false);
     public static final Key<String> SCRATCH_PATH =
             KEYS.text("local_scratch_path", System.getProperty("java.io.tmpdir"));

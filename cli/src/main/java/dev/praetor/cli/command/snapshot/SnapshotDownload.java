@@ -1,23 +1,24 @@
-package dev.praetor.cli.command.backup;
+package dev.praetor.cli.command.snapshot;
 
+import dev.praetor.cli.client.ConsulClient;
 import dev.praetor.cli.client.StreamedDownload;
 import dev.praetor.cli.client.Target;
-import dev.praetor.protocol.snapshot.SavedSnapshot;
 import dev.praetor.state.snapshot.archive.ArchiveReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Streams a new snapshot from the agent and verifies its checksums on the way. Thread-safe. */
-record SnapshotDownload(AgentConnection agent, boolean stale) implements SavedSnapshot.Archive {
+/** Streams a new snapshot from the agent and verifies its checksums on the way. */
+public final class SnapshotDownload {
 
-    @Override
-    public void writeTo(OutputStream out) throws IOException {
-        Target target = agent.inDatacenter("/v1/snapshot");
-        StreamedDownload.read(
-                agent.client(),
-                stale ? target.with("stale", "") : target,
-                archive -> ArchiveReader.read(new CopyingInput(archive, out), _ -> {}));
+    private SnapshotDownload() {}
+
+    /** Returns the snapshot's index. After a failure, the caller must discard the output. */
+    public static long copy(ConsulClient client, Target target, OutputStream out) throws IOException {
+        return StreamedDownload.read(
+                        client, target, archive -> ArchiveReader.read(new CopyingInput(archive, out), _ -> {}))
+                .meta()
+                .index();
     }
 
     /** Copies everything that is read to an output stream. */

@@ -1,0 +1,43 @@
+package dev.praetor.server.clustersettings;
+
+import dev.praetor.base.json.JsonSyntaxException;
+import dev.praetor.base.json.JsonTree;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes a snapshot schedule that has recipients. Pure.
+ *
+ * <p>The cluster stores such a schedule even if a server is older or down. Waiting for the feature gate would leave the
+ * unencrypted schedule running, whereas an older leader rejects the unknown key and saves nothing. The leader records
+ * the feature's first use afterwards, which keeps further old servers out.
+ */
+final class EncryptedSchedule {
+
+    private EncryptedSchedule() {}
+
+    static boolean matches(String name, @Nullable String value) {
+        if (value == null || !name.equals(SettingsState.SCHEDULE)) {
+            return false;
+        }
+        try {
+            return fields(JsonTree.parse(value.getBytes(StandardCharsets.UTF_8)), "snapshot")
+                    .flatMap(snapshot -> fields(snapshot, "recipients"))
+                    .findAny()
+                    .isPresent();
+        } catch (JsonSyntaxException digest) {
+            return false;
+        }
+    }
+
+    /** As in files, names ignore case. */
+    private static Stream<?> fields(@Nullable Object block, String name) {
+        return block instanceof Map<?, ?> map
+                ? map.entrySet().stream()
+                        .filter(field -> name.equalsIgnoreCase(String.valueOf(field.getKey())))
+                        .map(Map.Entry::getValue)
+                : Stream.empty();
+    }
+}
