@@ -166,11 +166,12 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         scheduleReconcile(interval);
         StateSnapshot state = consensus.snapshot();
         for (Member member : members.members()) {
+            boolean enrolledServer = peers.contains(member) && JoinTables.node(state, member.name()) != null;
             boolean addedLater = peers.contains(member)
-                    && JoinTables.node(state, member.name()) == null
+                    && !enrolledServer
                     && CatalogReads.check(state, member.name(), HealthCheck.SERF_HEALTH) == null;
             if ((!addedLater && hasOutdatedHealth(member, state))
-                    || (member.status() == MemberStatus.ALIVE && isNameTaken(member, state))) {
+                    || (member.status() == MemberStatus.ALIVE && (enrolledServer || isNameTaken(member, state)))) {
                 reconcileMember(member.name());
             }
         }
