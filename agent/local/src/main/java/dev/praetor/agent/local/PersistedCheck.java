@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 public record PersistedCheck(
         HealthCheck check, @Key("ChkType") @Nullable CheckType type, String token, String source) {
 
-    /** Maintenance mode has no type, because Consul drops a check whose type is present but empty. */
+    /**
+     * Maintenance mode has no type, because Consul drops a check whose type is present but empty. It has no token either:
+     * an operator's token must not stay on every drained machine, and the sync falls back to the service's or the agent's.
+     */
     static PersistedCheck of(LocalCheck local) {
         return new PersistedCheck(
                 local.check(),
                 local.isMaintenance() ? null : local.type(),
-                local.token(),
+                local.isMaintenance() ? "" : local.token(),
                 local.origin().persistedName());
     }
 

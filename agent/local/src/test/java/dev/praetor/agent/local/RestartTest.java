@@ -112,11 +112,13 @@ class RestartTest {
     }
 
     @Test
-    void maintenanceIsStoredAsInConsulAndSurvivesAReload() throws Exception {
+    void maintenanceIsStoredWithoutItsTokenAndSurvivesAReload() throws Exception {
         restart(List.of());
-        registrar.nodeMaintenance(true, "", "").await();
+        registrar.nodeMaintenance(true, "", "operator").await();
         Path file = directory.resolve("checks").resolve(PrivateFiles.nameOf("_node_maintenance"));
-        assertThat(Files.readString(file)).contains("\"ChkType\":null", "\"remote\"");
+        assertThat(Files.readString(file))
+                .contains("\"ChkType\":null", "\"remote\"")
+                .doesNotContain("operator");
         Files.writeString(file, Files.readString(file).replace("\"remote\"", "\"local\""));
         restart(List.of());
         registrar.reconfigure(List.of(), List.of()).await();
