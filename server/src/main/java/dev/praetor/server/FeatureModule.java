@@ -25,7 +25,8 @@ record FeatureModule(boolean migrating) implements ServerModule {
         registry.method(FeatureMethods.FINISH_UPGRADE, (_, _) -> {
             boolean needed = !gate.isUpgradeFinished();
             // The newest comes first, so that nothing changes while a server runs an earlier release.
-            return gate.use(Feature.CANARIES)
+            return gate.use(Feature.KEY_INDEXES)
+                    .then(_ -> gate.use(Feature.CANARIES))
                     .then(_ -> gate.use(Feature.RECEIPT_RESULTS))
                     .then(_ -> gate.use(Feature.RECEIPTS))
                     .map(_ -> Responses.unshared(needed));

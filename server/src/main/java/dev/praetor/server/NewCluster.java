@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enables receipts and canaries after a cluster's first election, because it has no earlier release to return to.
+ * Enables the features of {@code operator finish-upgrade} after a cluster's first election, because it has no earlier release to return to.
  * This must be the first leader task, so that it sees the state before the others write.
  *
  * <p>The first leader may be deposed before it succeeds, and the state then no longer shows that the cluster is new. So a
@@ -72,6 +72,7 @@ final class NewCluster implements LeaderTask {
         features.use(Feature.RECEIPTS)
                 .then(_ -> features.use(Feature.RECEIPT_RESULTS))
                 .then(_ -> features.use(Feature.CANARIES))
+                .then(_ -> features.use(Feature.KEY_INDEXES))
                 .whenDone(outcome -> {
                     if (outcome instanceof Outcome.Failure<Void> && attemptsLeft > 1) {
                         callbacks.execute(() -> schedule.after(RETRY_DELAY, () -> enable(attemptsLeft - 1)));

@@ -4,6 +4,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.migration.MigrationRecord;
 import dev.praetor.model.migration.StoredMigration;
 import dev.praetor.protocol.Caller;
@@ -254,7 +255,11 @@ final class RequestRouting implements Router, AutoCloseable {
                 new CredentialPolicy(settings.connect(), System.getenv()),
                 state -> new StoredObjects(StoredObjects.Host.of(settings), proxySettings)
                         .check(state)
-                        .summary());
+                        .summary(),
+                // A dev agent has no upgrade to finish.
+                () -> settings.dataDirectory() == null
+                        ? writes.features().use(Feature.KEY_INDEXES).otherwise(_ -> Reply.done())
+                        : Reply.done());
         SnapshotService routed = new RoutedSnapshots(
                 placement,
                 new GuardedSnapshots(local, tokens, this::snapshotPermissions),

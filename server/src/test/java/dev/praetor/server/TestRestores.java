@@ -1,12 +1,19 @@
 package dev.praetor.server;
 
 import dev.praetor.consensus.Consensus;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.server.snapshot.RestoreProposals;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.snapshot.RestoreSteps;
 import dev.praetor.state.snapshot.StateStreamWriter;
+import dev.praetor.state.system.SystemStateModule;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.function.Function;
 
 /** Restores user snapshots on a {@link TestServer}, on the calling thread. */
 public final class TestRestores {
@@ -20,12 +27,31 @@ public final class TestRestores {
 
     /** Saves the state of any server, and restores it on a leader. */
     public static void restore(TestServer source, TestServer leader) {
+        restore(source, leader, state -> new RestoreSteps("test", state));
+    }
+
+    /** Replaces the leader's state with a copy, as a takeover does. */
+    public static void takeOverCurrentState(TestServer leader) {
+        restore(leader, leader, state -> RestoreSteps.forTakeover("test", state, ca -> ca));
+    }
+
+    /** Enables the rules that a new cluster or a finished upgrade has for the indexes of keys. */
+    public static void useKeyIndexes(TestServer leader) {
+        leader.node
+                .consensus()
+                .apply(
+                        new Command(SystemStateModule.SYSTEM_METADATA, UsedFeatures.firstUse(Feature.KEY_INDEXES)),
+                        Consensus.ANY_TERM)
+                .whenDone(_ -> {});
+    }
+
+    private static void restore(TestServer source, TestServer leader, Function<InputStream, RestoreSteps> steps) {
         Consensus consensus = leader.node.consensus();
         ByteArrayOutputStream saved = new ByteArrayOutputStream();
         try {
             StateStreamWriter.write(source.node.consensus().snapshot(), saved);
             new RestoreProposals(consensus, consensus.leadership().term())
-                    .restore("test", new ByteArrayInputStream(saved.toByteArray()));
+                    .restore(steps.apply(new ByteArrayInputStream(saved.toByteArray())));
         } catch (IOException cause) {
             throw new UncheckedIOException(cause);
         }

@@ -69,8 +69,8 @@ public final class StateSnapshot implements StateReader {
     }
 
     /**
-     * Returns the index of the last user restore or recovery from lost quorum, or 0. No result has a lower index, so a restore never moves an index
-     * backward.
+     * Returns the index of the last user restore or recovery from lost quorum, or 0. Only a result that the event did not
+     * change can have a lower index (docs/internals/key-indexes.md#the-rule).
      */
     public @Unsigned long floor() {
         return floor;

@@ -28,7 +28,7 @@ class RestoreTest {
             indexes.add(query.run(machine.snapshot()).index());
         }
         StateSnapshot content = source.snapshot();
-        machine.replace(before + 1, content);
+        machine.replace(before + 1, content, false);
         assertThat(machine.snapshot().index()).isGreaterThan(Math.max(before, restored));
         for (int position = 0; position < queries.size(); position++) {
             Indexed<?> response = queries.get(position).run(machine.snapshot());

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -94,7 +95,11 @@ final class ClusterRestoreTest {
             Map<String, Watcher.Seen> before = watchers.seen();
             Snapshots.Response restored = Snapshots.restore(url(follower), archive);
             assertThat(restored.status()).as(restored.text()).isEqualTo(200);
-            watchers.awaitBodiesAbove(before, savedBodies);
+            String index = "\"ModifyIndex\":" + Snapshots.modifyIndex(url(follower), "dir/watched");
+            Map<String, String> expected = new HashMap<>(savedBodies);
+            expected.replaceAll(
+                    (path, body) -> path.startsWith("/v1/kv/") ? body.replaceAll("\"ModifyIndex\":\\d+", index) : body);
+            watchers.awaitBodiesAbove(before, expected);
             put("/v1/kv/dir/watched", "after the restore");
             watchers.awaitBodies(bodies());
             assertThat(watchers.indexRegressions()).isEmpty();

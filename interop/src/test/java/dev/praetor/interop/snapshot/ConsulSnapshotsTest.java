@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,23 @@ final class ConsulSnapshotsTest {
                 : json;
     }
 
+    /** Replaces each {@code ModifyIndex} that is the restore's with the expected one, because Consul keeps those. */
+    static @Nullable Object withSavedIndexes(@Nullable Object found, @Nullable Object expected, long restore) {
+        if (found instanceof Map<?, ?> map && expected instanceof Map<?, ?> other) {
+            Map<Object, @Nullable Object> fields = new LinkedHashMap<>(map);
+            fields.replaceAll((key, value) ->
+                    key.equals("ModifyIndex") && value instanceof BigDecimal index && index.longValue() == restore
+                            ? other.get(key)
+                            : withSavedIndexes(value, other.get(key), restore));
+            return fields;
+        }
+        return found instanceof List<?> rows && expected instanceof List<?> others && rows.size() == others.size()
+                ? IntStream.range(0, rows.size())
+                        .mapToObj(at -> withSavedIndexes(rows.get(at), others.get(at), restore))
+                        .toList()
+                : found;
+    }
+
     /** Removes the virtual IPs, and the modify indexes that their assignment raises. */
     static @Nullable Object withoutVirtualIps(@Nullable Object json) {
         if (json instanceof List<?> list) {
@@ -142,14 +160,15 @@ final class ConsulSnapshotsTest {
             List<String> paths,
             UnaryOperator<@Nullable Object> normalize) {
         int compared = 0;
+        long restore = Snapshots.modifyIndex(agent.url(), "?recurse");
         for (String path : paths) {
             Snapshots.Response response = Snapshots.get(agent.url(), path);
             if (response.status() != 200 || path.startsWith(GATEWAY_SERVICES)) {
                 continue;
             }
-            assertThat(withoutOwnNode(Snapshots.normalize(path, normalize.apply(Snapshots.json(response.body())))))
-                    .as(path)
-                    .isEqualTo(Snapshots.normalize(path, normalize.apply(expected.get(path))));
+            Object found = withoutOwnNode(Snapshots.normalize(path, normalize.apply(Snapshots.json(response.body()))));
+            Object recorded = Snapshots.normalize(path, normalize.apply(expected.get(path)));
+            assertThat(withSavedIndexes(found, recorded, restore)).as(path).isEqualTo(recorded);
             compared++;
         }
         return compared;

@@ -27,6 +27,8 @@ final class RestoredByConsulTest {
     @TempDir
     private Path directory;
 
+    private long restoreIndex;
+
     @Test
     void consulRestoresAPraetorSnapshot() {
         RealConsul executable = RealConsul.require();
@@ -38,7 +40,8 @@ final class RestoredByConsulTest {
                 Map<String, @Nullable Object> expected = consul.responsesAfter(original, paths);
 
                 Map<String, @Nullable Object> found = consul.responsesAfter(throughPraetor(original), paths);
-                found.replaceAll((_, response) -> ConsulSnapshotsTest.withoutOwnNode(response));
+                found.replaceAll((path, response) -> ConsulSnapshotsTest.withSavedIndexes(
+                        ConsulSnapshotsTest.withoutOwnNode(response), expected.get(path), restoreIndex));
                 if (release.equals("full-1.10.11")) {
                     // Unlike Consul, Praetor gives virtual IPs to the instances in a snapshot that predates them.
                     expected.replaceAll((_, response) -> ConsulSnapshotsTest.withoutVirtualIps(response));
@@ -62,6 +65,7 @@ final class RestoredByConsulTest {
         try (TestAgent agent = TestAgent.dev(directory, Snapshots.WITHOUT_PEERING)) {
             assertThat(Snapshots.restore(agent.url(), snapshot).status()).isEqualTo(200);
             ConsulSnapshotsTest.awaitOwnNode(agent);
+            restoreIndex = Snapshots.modifyIndex(agent.url(), "?recurse");
             return Snapshots.save(agent.url());
         }
     }

@@ -152,6 +152,11 @@ final class Snapshots {
         };
     }
 
+    static long modifyIndex(String url, String key) {
+        List<?> rows = (List<?>) json(get(url, "/v1/kv/" + key).body());
+        return Long.parseLong(((JsonNumber) map(rows.getFirst()).get("ModifyIndex")).text());
+    }
+
     /** Builds a snapshot with the given number of keys under a prefix. */
     static byte[] ofKeys(String prefix, int keys) {
         MsgpackWriter state = new MsgpackWriter();

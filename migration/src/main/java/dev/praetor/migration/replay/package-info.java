@@ -14,7 +14,7 @@
  *   <dt>position
  *   <dd>A row in Praetor's replicated state that holds an index of Consul's log.
  *   <dt>floor
- *   <dd>The index of the last restore. No query result has a lower index. Every restore has a higher floor than the one
+ *   <dd>The index of the last restore. Only existing keys report a lower index. Every restore has a higher floor than the one
  *       before, so the floor also identifies an attempt.
  *   <dt>batch
  *   <dd>Consecutive entries of Consul's log, translated and stored as one command in Praetor's log.
@@ -39,7 +39,7 @@
  * Each entry is applied at its own index in Consul's log, which becomes the {@code CreateIndex} or {@code ModifyIndex}
  * of its rows. The batch itself has one of Praetor's indexes, like any command, so other commands may come between
  * batches. A standby's restore puts the floor 100 million above the snapshot, and an entry that reaches the floor is
- * rejected. So after the takeover, every result has a higher index than any that Consul has returned, exactly as after
+ * rejected. So after the takeover, keys have Consul's indexes and every other result has a higher one, exactly as after
  * a full copy.
  *
  * <h2>Consul's outcome</h2>

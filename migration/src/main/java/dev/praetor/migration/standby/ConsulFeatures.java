@@ -14,6 +14,7 @@ public final class ConsulFeatures {
     private static final List<Feature> ALL = List.of(
             Feature.ID_CASE,
             Feature.MIGRATION_CHECK,
+            Feature.KEY_INDEXES,
             Feature.MESH,
             Feature.PEERING,
             Feature.PORTS,

@@ -96,8 +96,8 @@ public final class LocalCluster {
         RestoreProposals proposals = new RestoreProposals(consensus, term);
         return ArchiveReader.read(
                         archive,
-                        state -> proposals.restore(
-                                new RestoreSteps(id, UnknownData.rejectAll().filter(state), true, admitCa)))
+                        state -> proposals.restore(RestoreSteps.forTakeover(
+                                id, UnknownData.rejectAll().filter(state), admitCa)))
                 .meta();
     }
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param op {@link #BEGIN}, {@link #RECORDS}, {@link #PART}, {@link #COMMIT} or {@link #ABORT}
  * @param sequence numbers the steps from 0, to detect gaps and duplicates
  * @param data the state header for {@code BEGIN}; whole records for {@code RECORDS}; for {@code PART}, a fragment of an
- *     oversized record that a later {@code RECORDS} completes; otherwise null
+ *     oversized record that a later {@code RECORDS} completes; for a takeover's {@code COMMIT}, {@link #KEEP_INDEXES};
+ *     otherwise null
  */
 @GoStruct("RestoreRequest")
 public record RestoreRequest(
@@ -28,6 +29,9 @@ public record RestoreRequest(
     public static final String PART = "part";
     public static final String COMMIT = "commit";
     public static final String ABORT = "abort";
+
+    /** Tells {@link #COMMIT} that the indexes that clients know stay valid. */
+    public static final Bytes KEEP_INDEXES = Bytes.of("keep-indexes");
 
     /**
      * Marks a recovery from lost quorum: keeps the data and skips {@link #SKIPPED_INDEXES}. Releases before 0.4.0

@@ -182,7 +182,10 @@ public final class FeatureGate extends ForwardingConsensus {
 
     /** Returns whether the features that an upgrade alone leaves off are in use. */
     public boolean isUpgradeFinished() {
-        return isOpen(Feature.RECEIPTS) && isOpen(Feature.RECEIPT_RESULTS) && isOpen(Feature.CANARIES);
+        return isOpen(Feature.RECEIPTS)
+                && isOpen(Feature.RECEIPT_RESULTS)
+                && isOpen(Feature.CANARIES)
+                && isOpen(Feature.KEY_INDEXES);
     }
 
     /** Records a feature's first use ahead of its first command, which then needs no response from every server. */

@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,7 @@ public final class LocalSnapshots implements SnapshotService {
     private final SnapshotSettings settings;
     private final CredentialPolicy credentials;
     private final Function<StateSnapshot, String> review;
+    private final Supplier<Reply<Void>> beforeRestore;
     private final Semaphore saves;
 
     /**
@@ -65,7 +67,9 @@ public final class LocalSnapshots implements SnapshotService {
             Executor leaderExecutor,
             SnapshotSettings settings,
             CredentialPolicy credentials,
-            Function<StateSnapshot, String> review) {
+            Function<StateSnapshot, String> review,
+            Supplier<Reply<Void>> beforeRestore) {
+        this.beforeRestore = beforeRestore;
         this.consensus = consensus;
         this.meta = meta;
         this.clock = clock;
@@ -122,7 +126,7 @@ public final class LocalSnapshots implements SnapshotService {
 
     @Override
     public Reply<Restored> restore(SnapshotRequest request, InputStream archive) {
-        return term().then(term -> {
+        return beforeRestore.get().then(_ -> term()).then(term -> {
             PendingReply<Restored> reply = new PendingReply<>();
             Author author = Authors.ofSecret(request.token(), request.origin(), consensus.snapshot());
             threads.execute(() ->

@@ -29,6 +29,9 @@ public final class RestoreProposals {
     /** The estimated memory of one step, in the log and as rows. */
     private static final long STEP_BYTES = 512 * 1024;
 
+    /** The estimated memory of a second row and its tree nodes, which share the key and the value. */
+    private static final long REINDEXED_KEY_BYTES = 128;
+
     private final Consensus consensus;
     private final long term;
     private final Author author;
@@ -66,7 +69,7 @@ public final class RestoreProposals {
                 if (step.op().equals(RestoreRequest.COMMIT)) {
                     await(0);
                 }
-                requireHeadroom(step);
+                requireHeadroom(step, steps);
                 propose(step);
                 await(MAX_IN_FLIGHT - 1);
             }
@@ -83,12 +86,15 @@ public final class RestoreProposals {
      * The new state is built alongside the old one, so an oversized snapshot must be aborted before it fills the heap.
      * A small snapshot is always restored, because it may be the way to recover from a full heap.
      */
-    private static void requireHeadroom(RestoreRequest step) throws IOException {
-        if (step.sequence() <= MAX_IN_FLIGHT || step.op().equals(RestoreRequest.COMMIT)) {
+    private static void requireHeadroom(RestoreRequest step, RestoreSteps steps) throws IOException {
+        long bytes = step.op().equals(RestoreRequest.COMMIT)
+                ? steps.reindexedKeys() * REINDEXED_KEY_BYTES
+                : MAX_IN_FLIGHT * STEP_BYTES;
+        if (step.sequence() <= MAX_IN_FLIGHT || bytes == 0) {
             return;
         }
         try {
-            Headroom.PROCESS.require(MAX_IN_FLIGHT * STEP_BYTES, "restoring the snapshot");
+            Headroom.PROCESS.require(bytes, "restoring the snapshot");
         } catch (MemoryLimitException full) {
             throw new IOException(full.getMessage(), full);
         }

@@ -145,7 +145,7 @@ class StatusIndexesTest {
     void userRestoreClearsAllStatuses() {
         Log log = log(40);
         StatusIndexes indexes = log.tracked.getLast();
-        log.machine.replace(41, log.states.get(20));
+        log.machine.replace(41, log.states.get(20), false);
         indexes.replaced(log.machine.snapshot());
         assertThat(indexes.statuses()).isEmpty();
     }

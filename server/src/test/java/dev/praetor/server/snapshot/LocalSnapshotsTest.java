@@ -112,7 +112,8 @@ class LocalSnapshotsTest {
                 state -> new StoredObjects(
                                 new StoredObjects.Host(ConnectSettings.DEFAULT, true), ProxySettingsValidator.NONE)
                         .check(state)
-                        .summary());
+                        .summary(),
+                Reply::done);
         return new RoutedSnapshots(
                 new Placement("dc1", hold),
                 local,

@@ -2,15 +2,16 @@ package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Scope;
+import dev.praetor.state.table.StateReader;
 import org.jspecify.annotations.Nullable;
 
 /** The row of one key, null when there is none. */
-public record GetKey(Scope scope, Bytes key) implements Query<@Nullable DirEntry> {
+public record GetKey(Scope scope, Bytes key) implements KeyQuery<@Nullable DirEntry> {
 
     /** Reads the local scope. */
     public GetKey(Bytes key) {
@@ -24,6 +25,12 @@ public record GetKey(Scope scope, Bytes key) implements Query<@Nullable DirEntry
             return snapshot.absent(KeyIndexes.absent(snapshot, scope, key));
         }
         return snapshot.indexed(entry.raftIndex().modifyIndex(), entry);
+    }
+
+    @Override
+    public @Unsigned long ownIndex(StateReader state) {
+        DirEntry entry = KeyReads.get(state, scope, key);
+        return entry == null ? 0 : entry.raftIndex().modifyIndex();
     }
 
     @Override

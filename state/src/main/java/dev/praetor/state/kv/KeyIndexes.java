@@ -33,4 +33,12 @@ final class KeyIndexes {
     static @Unsigned long list(StateReader state, Scope scope, Bytes prefix, Bytes watched, boolean empty) {
         return ofPrefix(state, KeyTables.rowKey(scope, empty ? watched : prefix));
     }
+
+    /** Returns the index of a prefix's last change without any floor, or 0 if it has no keys. */
+    static @Unsigned long own(StateReader state, Scope scope, Bytes prefix) {
+        byte[] row = KeyTables.rowKey(scope, prefix);
+        return state.table(KeyTables.KEYS).rows().hasPrefix(row)
+                ? Math.max(ofRows(state, row), ReapedPrefixes.index(state, scope, prefix))
+                : 0;
+    }
 }

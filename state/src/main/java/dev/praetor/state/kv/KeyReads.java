@@ -1,9 +1,11 @@
 package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.system.Counters;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
@@ -62,7 +64,29 @@ public final class KeyReads {
      */
     public static boolean isKnownToDiffer(StateSnapshot state, Bytes prefix, @Unsigned long index) {
         @Unsigned long rows = KeyIndexes.ofRows(state, KeyTables.rowKey(Scope.LOCAL, prefix));
-        return Long.compareUnsigned(Math.max(rows, state.floor()), index) > 0;
+        return Long.compareUnsigned(Math.max(rows, state.floor()), index) > 0 && !isOwnIndex(state, prefix, index);
+    }
+
+    /**
+     * Returns whether the keys and tombstones under a prefix show all its changes after an index, even one below a floor.
+     * A key that is no newer than the index proves that there was no restore since.
+     */
+    public static boolean showsAllChangesAfter(StateReader state, Bytes prefix, @Unsigned long index) {
+        if (!UsedFeatures.contains(state, Feature.KEY_INDEXES)
+                || ReapedPrefixes.index(state, Scope.LOCAL, prefix) > index) {
+            return false;
+        }
+        Cursor<DirEntry> keys = state.table(KeyTables.KEYS).rows().prefix(KeyTables.rowKey(Scope.LOCAL, prefix));
+        while (keys.next()) {
+            if (keys.value().raftIndex().modifyIndex() <= index) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isOwnIndex(StateReader state, Bytes prefix, @Unsigned long index) {
+        return index != 0 && index == KeyIndexes.own(state, Scope.LOCAL, prefix);
     }
 
     /** Returns a key under a prefix that changed after an index, or null. It misses deletions that have been reaped. */

@@ -23,7 +23,8 @@ public final class KeyStateModule {
             List.of(
                     TableDescriptor.exported(KeyTables.KEYS, RecordType.KVS).withIndexRow(),
                     TableDescriptor.exported(KeyTables.TOMBSTONES, new TombstoneRecords())
-                            .withIndexRow()),
+                            .withIndexRow(),
+                    TableDescriptor.internal(ReapedPrefixes.TABLE)),
             List.of(KVS, KeyTtlCommands.SET_EXPIRING_KEY, KeyTtlCommands.EXPIRE_KEYS));
 
     private KeyStateModule() {}

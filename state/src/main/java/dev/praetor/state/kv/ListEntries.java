@@ -2,9 +2,9 @@ package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.Scope;
 import dev.praetor.state.table.StateReader;
@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param watched the prefix or a parent of it; see {@link KeyReads#watchedPrefix}
  */
-public record ListEntries(Scope scope, Bytes prefix, Bytes watched) implements Query<List<DirEntry>> {
+public record ListEntries(Scope scope, Bytes prefix, Bytes watched) implements KeyQuery<List<DirEntry>> {
 
     /** Reads the local scope. */
     public ListEntries(Bytes prefix, Bytes watched) {
@@ -31,6 +31,11 @@ public record ListEntries(Scope scope, Bytes prefix, Bytes watched) implements Q
     public Indexed<List<DirEntry>> run(StateSnapshot snapshot) {
         List<DirEntry> entries = KeyReads.list(snapshot, scope, prefix);
         return snapshot.indexed(KeyIndexes.list(snapshot, scope, prefix, watched, entries.isEmpty()), entries);
+    }
+
+    @Override
+    public @Unsigned long ownIndex(StateReader state) {
+        return KeyIndexes.own(state, scope, prefix);
     }
 
     @Override

@@ -2,9 +2,9 @@ package dev.praetor.state.kv;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.kv.DirEntry;
+import dev.praetor.model.wire.Unsigned;
 import dev.praetor.state.Indexed;
 import dev.praetor.state.StateSnapshot;
-import dev.praetor.state.interest.Query;
 import dev.praetor.state.table.Interest;
 import dev.praetor.state.table.KeyBuilder;
 import dev.praetor.state.table.Scope;
@@ -19,7 +19,7 @@ import java.util.List;
  *
  * @param watched the prefix or a parent of it; see {@link KeyReads#watchedPrefix}
  */
-public record ListKeyNames(Scope scope, Bytes prefix, Bytes separator, Bytes watched) implements Query<List<Bytes>> {
+public record ListKeyNames(Scope scope, Bytes prefix, Bytes separator, Bytes watched) implements KeyQuery<List<Bytes>> {
 
     /** Reads the local scope. */
     public ListKeyNames(Bytes prefix, Bytes separator, Bytes watched) {
@@ -77,6 +77,11 @@ public record ListKeyNames(Scope scope, Bytes prefix, Bytes separator, Bytes wat
         }
         cursor.seek(KeyBuilder.successor(KeyTables.rowKey(scope, group)));
         return cursor.next();
+    }
+
+    @Override
+    public @Unsigned long ownIndex(StateReader state) {
+        return KeyIndexes.own(state, scope, prefix);
     }
 
     @Override

@@ -20,8 +20,12 @@ public final class Tombstones {
 
     private Tombstones() {}
 
-    /** Removes tombstones up to and including an index, and raises the floor to it. Wakes no watchers. */
-    public static void reap(Transaction transaction, @Unsigned long upTo) {
+    /**
+     * Removes tombstones up to and including an index, and raises the floor to it. Wakes no watchers.
+     *
+     * @param keepIndexes whether to record them in {@link ReapedPrefixes}
+     */
+    public static void reap(Transaction transaction, @Unsigned long upTo, boolean keepIndexes) {
         List<Tombstone> expired = new ArrayList<>();
         Cursor<Tombstone> cursor = transaction
                 .table(KeyTables.TOMBSTONES)
@@ -32,6 +36,9 @@ public final class Tombstones {
         }
         for (Tombstone tombstone : expired) {
             transaction.remove(KeyTables.TOMBSTONES, KeyTables.rowKey(Scope.LOCAL, tombstone.key()));
+        }
+        if (keepIndexes) {
+            expired.forEach(tombstone -> ReapedPrefixes.add(transaction, tombstone));
         }
         Candidates.reap(transaction, upTo);
         if (!expired.isEmpty()) {

@@ -1,8 +1,10 @@
 package dev.praetor.state.lifecycle;
 
+import dev.praetor.model.feature.Feature;
 import dev.praetor.model.request.TombstoneRequest;
 import dev.praetor.state.command.CommandHandler;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.Tombstones;
 import dev.praetor.state.table.Transaction;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ public final class ReapTombstones implements CommandHandler<TombstoneRequest> {
         if (!command.op().equals("reap")) {
             throw new CommandRejectedException("Invalid Tombstone operation '" + command.op() + "'");
         }
-        Tombstones.reap(transaction, command.reapIndex());
+        Tombstones.reap(transaction, command.reapIndex(), UsedFeatures.contains(transaction, Feature.KEY_INDEXES));
         MarkStore.reap(transaction, command.reapIndex());
         return null;
     }

@@ -17,6 +17,7 @@ import dev.praetor.state.command.CommandFailedException;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.command.CommandType;
 import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.kv.RestoredKeys;
 import dev.praetor.state.lifecycle.TouchedSubjects;
 import dev.praetor.state.mesh.VirtualIpStore;
 import dev.praetor.state.modules.StateModules;
@@ -26,12 +27,14 @@ import dev.praetor.state.replay.Replay;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.schema.TableDescriptor;
 import dev.praetor.state.snapshot.KeptRecordMigration;
+import dev.praetor.state.snapshot.Reindexing;
 import dev.praetor.state.snapshot.Restoration;
 import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.TableVersion;
 import dev.praetor.state.table.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -235,6 +238,10 @@ public final class StateMachine {
 
     private void skipLostIndexes(long raftIndex) {
         @Unsigned long next = Math.max(index + RestoreRequest.SKIPPED_INDEXES, clientIndex(raftIndex));
+        if (UsedFeatures.contains(transaction, Feature.KEY_INDEXES)) {
+            transaction.begin(next);
+            RestoredKeys.reindex(transaction);
+        }
         restore(StateSnapshot.of(next, next - raftIndex, next, transaction.freeze()));
     }
 
@@ -263,7 +270,7 @@ public final class StateMachine {
         if (request.op().equals(RestoreRequest.COMMIT)) {
             StateSnapshot restored = current.finish(request, transaction);
             restoration = null;
-            replace(raftIndex, restored);
+            replace(raftIndex, restored, Objects.equals(request.data(), RestoreRequest.KEEP_INDEXES));
             return true;
         }
         current.applyStep(request, transaction);
@@ -315,14 +322,19 @@ public final class StateMachine {
 
     /**
      * Replaces the state with a user snapshot, as one log command. Raises the offset so that this command's index
-     * exceeds every index in the old and the restored state. No later result has a lower index.
+     * exceeds every index in the old and the restored state.
+     *
+     * @param keepIndexes whether the snapshot continues the history that clients know, as in a takeover
      */
-    public void replace(long raftIndex, StateSnapshot restored) {
+    public void replace(long raftIndex, StateSnapshot restored, boolean keepIndexes) {
         @Unsigned long lowest = Math.max(restored.index() + 1, clientIndex(raftIndex));
         offset = lowest - raftIndex;
         index = lowest;
         floor = lowest;
         List<TableVersion<?>> tables = UsedFeatures.carryOver(transaction, withPreservedTables(restored), index);
+        if (!keepIndexes && UsedFeatures.contains(transaction, Feature.KEY_INDEXES)) {
+            tables = Reindexing.apply(transaction, tables, index);
+        }
         transaction = new Transaction(tables);
         published = null;
         setCheckpoint(StateSnapshot.of(index, offset, floor, tables));

@@ -17,6 +17,7 @@ import dev.praetor.state.catalog.CatalogLimits;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.kv.KeyStateModule;
+import dev.praetor.state.kv.Tombstones;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.snapshot.IndexRow;
 import dev.praetor.state.table.Transaction;
@@ -59,6 +60,8 @@ final class ConsulCommands {
         } else if (write.coordinates() != null) {
             MessageType.COORDINATES.apply(new CoordinateBatch(write.coordinates()), transaction);
         } else if (write.reap() != null) {
+            // Consul's clients have seen the index of these prefixes fall back.
+            Tombstones.reap(transaction, write.reap().reapIndex(), false);
             MessageType.TOMBSTONE.apply(write.reap(), transaction);
         } else if (write.setTokens() != null) {
             setTokens(write.setTokens());

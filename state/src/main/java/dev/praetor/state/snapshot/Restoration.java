@@ -2,6 +2,7 @@ package dev.praetor.state.snapshot;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.model.feature.Feature;
+import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.request.RestoreRequest;
 import dev.praetor.model.wire.MsgpackException;
 import dev.praetor.model.wire.Unsigned;
@@ -9,6 +10,7 @@ import dev.praetor.state.Staging;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.CommandRejectedException;
 import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.kv.RestoredKeys;
 import dev.praetor.state.schema.Schema;
 import dev.praetor.state.snapshot.format.StateException;
 import dev.praetor.state.table.Change;
@@ -105,6 +107,9 @@ public final class Restoration {
     }
 
     private <R> void share(Change<R> change, StateReader current) {
+        if (change.row() instanceof DirEntry entry) {
+            RestoredKeys.shareValue(tables, entry, current);
+        }
         tables.table(change.table()).share(change.row(), current.table(change.table()));
     }
 

@@ -36,8 +36,10 @@ public final class RestoreSteps {
     private @Nullable ArrayDeque<byte[]> additions;
 
     private long sequence;
+    private long keys;
     private byte @Nullable [] lookahead;
     private boolean finished;
+    private @Nullable Bytes commitData;
 
     /**
      * @param id a unique ID for the restore
@@ -57,6 +59,13 @@ public final class RestoreSteps {
         this.state = new StateStream(state);
     }
 
+    /** Returns the steps that copy a running Consul cluster's state, whose rows keep their indexes. */
+    public static RestoreSteps forTakeover(String id, InputStream state, UnaryOperator<CAConfiguration> admitCa) {
+        RestoreSteps steps = new RestoreSteps(id, state, true, admitCa);
+        steps.commitData = RestoreRequest.KEEP_INDEXES;
+        return steps;
+    }
+
     /**
      * Returns the next step, or null after the commit.
      *
@@ -67,6 +76,11 @@ public final class RestoreSteps {
             read();
         }
         return ready.poll();
+    }
+
+    /** Returns how many keys the commit may copy, to give them its index. */
+    public long reindexedKeys() {
+        return commitData == null ? keys : 0;
     }
 
     /** Returns the step that aborts the restore. */
@@ -96,7 +110,7 @@ public final class RestoreSteps {
         }
         if (record == null) {
             finished = true;
-            ready.add(new RestoreRequest(id, RestoreRequest.COMMIT, sequence, null));
+            ready.add(new RestoreRequest(id, RestoreRequest.COMMIT, sequence, commitData));
             return;
         }
         addParts(record);
@@ -112,6 +126,9 @@ public final class RestoreSteps {
             return additions.poll();
         }
         intentions.observe(record);
+        if (record[0] == RecordType.KVS.number()) {
+            keys++;
+        }
         if (record[0] != RecordType.CONNECT_CA_CONFIG.number()) {
             return record;
         }

@@ -303,7 +303,7 @@ class ReceiptsTest {
         StateSnapshot saved = machine.snapshot();
         Command original = ticketed(MessageType.KVS, key("set", "k", "v"));
         apply(original);
-        machine.replace(++raftIndex, saved);
+        machine.replace(++raftIndex, saved, false);
         assertThat(apply(original).result()).isEqualTo(Skipped.EXPIRED);
         assertThat(apply(ticketed(MessageType.KVS, key("cas", "k", "v"))).result())
                 .isEqualTo(true);

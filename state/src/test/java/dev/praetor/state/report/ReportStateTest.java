@@ -165,7 +165,7 @@ final class ReportStateTest {
         assertThat(all()).singleElement().matches(row -> !row.pending());
     }
 
-    /** Restored keys keep their old indexes, and an instance repeats its report until it has read them. */
+    /** Before the upgrade is finished, restored keys keep their old indexes, and an instance repeats its report until it has read them. */
     @Test
     void isPendingUntilItHasSeenARestore() {
         machine.register("n1", Machine.service("web-1", "web").build());
@@ -174,7 +174,7 @@ final class ReportStateTest {
         machine.key("set", "shop/a", "2");
         long before = machine.index();
         StateMachine restored = new StateMachine();
-        restored.replace(before + 1, saved);
+        restored.replace(before + 1, saved, false);
 
         for (long seen : new long[] {before, before + 1}) {
             ConfigReport report = new ConfigReport("n1", "web-1", "shop/", seen, "applied", "");

@@ -40,7 +40,7 @@ public final class FinishUpgradeCommand implements Command {
               Enables the features that an upgrade leaves off, so that writes no longer fail
               when a server does, and instances can send config reports. Run it once every
               server is upgraded. Afterward, the servers cannot return to a release before
-              0.7.0.\
+              0.8.0.\
             """);
     }
 }

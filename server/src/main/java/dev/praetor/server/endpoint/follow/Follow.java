@@ -94,9 +94,9 @@ final class Follow implements ServiceMethod<FollowRequest, FollowResponse> {
     Follow(ServerContext context, ResumeRules resumeRules) {
         this.context = context;
         this.resumeRules = resumeRules;
-        key = new KvsGet(context.consensus(), context.watches());
+        key = new KvsGet(context.consensus(), context.watches(), false);
         keys = new KvsList(
-                context.consensus(), context.watches(), context.settings().acl().keyList());
+                context.consensus(), context.watches(), context.settings().acl().keyList(), false);
         service = new HealthServiceNodes(
                 context.watches(), new DistanceSorter(context.consensus(), context.datacenter()));
         sent = new SentInstances(context.timers());

@@ -126,7 +126,10 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
         if (Long.compareUnsigned(cas, view.index()) > 0) {
             throw HistoryException.future("cas", Long.toUnsignedString(cas));
         }
-        CasGuard.requireNoRestore(view, cas, OUTCOME);
+        boolean stateDecides = KeyReads.showsAllChangesAfter(view.state(), keys.name(), cas);
+        if (!stateDecides) {
+            CasGuard.requireNoRestore(view, cas, OUTCOME);
+        }
         if (KeyReads.lastChange(view.state(), keys.name()) <= cas) {
             return;
         }
@@ -142,7 +145,8 @@ record KeySync(JournalView view, SyncRequest request, Permissions permissions, b
         Predicate<Bytes> inDoubt = request.ownKeys()
                 ? key -> own.contains(key) && KeyReads.knownChange(view.state(), key) == 0
                 : access::isKeyVisible;
-        if (KeyReads.lastReaped(view.state()) <= cas
+        if (stateDecides
+                || KeyReads.lastReaped(view.state()) <= cas
                 || (request.ownKeys() && own.stream().noneMatch(inDoubt))) {
             return;
         }

@@ -64,10 +64,10 @@ public final class KvModule implements ServerModule {
         Proposals proposals = context.proposals();
         boolean keyList = settings.acl().keyList();
         registry.method(KvMethods.APPLY, new KvsApply(proposals, lockDelays));
-        registry.method(KvMethods.GET, new KvsGet(consensus, watches));
+        registry.method(KvMethods.GET, new KvsGet(consensus, watches, true));
         registry.method(KvMethods.SET_EXPIRING, new KvsSetExpiring(proposals, context.clock()));
         registry.method(KvMethods.PAGE, new KvsPage(consensus, watches, keyList));
-        followers = new FollowerReads(context, new KvsList(consensus, watches, keyList));
+        followers = new FollowerReads(context, new KvsList(consensus, watches, keyList, true));
         registry.method(KvMethods.LIST, followers::list);
         registry.method(KvMethods.LIST_KEYS, new KvsListKeys(consensus, watches, keyList));
         expirer = registry.leaderTask(

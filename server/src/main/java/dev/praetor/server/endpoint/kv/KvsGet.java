@@ -13,16 +13,23 @@ import dev.praetor.server.watch.Watches;
 import dev.praetor.state.kv.Deadline;
 import dev.praetor.state.kv.Deadlines;
 import dev.praetor.state.kv.GetKey;
+import dev.praetor.state.kv.WithOwnIndex;
 import java.time.Instant;
 import java.util.List;
 
-/** Reads one key. A miss returns no entries but still has an index. */
-public record KvsGet(Consensus consensus, Watches watches) implements ServiceMethod<KeyRequest, IndexedDirEntries> {
+/**
+ * Reads one key. A miss returns no entries but still has an index.
+ *
+ * @param ownIndex whether to use {@link WithOwnIndex}
+ */
+public record KvsGet(Consensus consensus, Watches watches, boolean ownIndex)
+        implements ServiceMethod<KeyRequest, IndexedDirEntries> {
 
     @Override
     public Reply<RpcResponse<IndexedDirEntries>> call(KeyRequest request, Permissions permissions) {
+        GetKey query = new GetKey(request.key());
         Read<DirEntry, DirEntry, IndexedDirEntries> read = Read.row(
-                new GetKey(request.key()),
+                ownIndex ? WithOwnIndex.ifSafe(query, consensus.snapshot(), request.options()) : query,
                 (entry, meta) -> new IndexedDirEntries(entry == null ? null : List.of(entry), meta));
         Reply<RpcResponse<IndexedDirEntries>> reply = watches.read(read.authorizedFor(permissions), request.options());
         return request.options().at() == null ? reply.map(this::withDeadline) : reply;

@@ -19,6 +19,7 @@ import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.kv.EntriesForNames;
 import dev.praetor.state.kv.ListEntries;
 import dev.praetor.state.kv.ListKeyNames;
+import dev.praetor.state.kv.WithOwnIndex;
 import java.util.List;
 
 /**
@@ -36,10 +37,18 @@ public record KvsListKeys(Consensus consensus, Watches watches, boolean keyList)
         }
         StateSnapshot state = consensus.snapshot();
         Read<?, List<Bytes>, IndexedKeyList> read = permissions.authorizer().allowsAll(Resource.KEY, Access.READ)
-                ? Read.listing(ListKeyNames.in(state, request.prefix(), request.separator()), IndexedKeyList::new)
+                ? Read.listing(
+                                WithOwnIndex.ifSafe(
+                                        ListKeyNames.in(state, request.prefix(), request.separator()),
+                                        state,
+                                        request.options()),
+                                IndexedKeyList::new)
                         .authorizedFor(permissions)
                 : Read.listing(
-                                new EntriesForNames(ListEntries.in(state, request.prefix())),
+                                WithOwnIndex.ifSafe(
+                                        new EntriesForNames(ListEntries.in(state, request.prefix())),
+                                        state,
+                                        request.options()),
                                 new Grouped(request.prefix(), request.separator()),
                                 IndexedKeyList::new)
                         .withAclFilter(permissions, AclFilters.KEYS);

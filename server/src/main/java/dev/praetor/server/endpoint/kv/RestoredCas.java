@@ -9,8 +9,8 @@ import dev.praetor.state.kv.KeyReads;
 /**
  * Lets a check-and-set use the {@code X-Consul-Index} of a key that a restore or takeover brought in.
  *
- * <p>In Consul, that header equals the key's {@code ModifyIndex}, and some clients use it for their next write. Praetor
- * reports the index of the restore instead, so that no index goes backward. That index means "unchanged since the
+ * <p>In Consul, that header equals the key's {@code ModifyIndex}, and some clients use it for their next write. Until the feature
+ * {@code key-indexes} is used, Praetor reports the index of the restore instead. That index means "unchanged since the
  * restore", so the leader replaces it with the key's own. A write in between makes the check fail, as it should.
  */
 public final class RestoredCas {

@@ -17,6 +17,7 @@ import dev.praetor.model.wire.JsonReader;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.state.kv.KeyReads;
 import java.time.Duration;
@@ -156,6 +157,23 @@ class SyncTest {
 
         assertFails(created, set, 409, "\"shop/other\" changed at index " + deleted);
         assertThat(sync(deleted, "", set).value()).isTrue();
+    }
+
+    @Test
+    void aListsIndexIsAValidCasAfterATakeoverButNotAfterARestore() {
+        TestRestores.useKeyIndexes(leader);
+        write("set", "shop/other", "1", 0);
+        TestRestores.takeOverCurrentState(leader);
+        write("set", "elsewhere", "1", 0);
+        write("delete", "elsewhere", "", 0);
+        leader.advance(Duration.ofMinutes(20));
+        long planned = leader.listIndex("shop/");
+        assertThat(sync(planned, "", List.of(entry("shop/a", "1"))).value()).isTrue();
+        assertFails(planned, List.of(entry("shop/a", "2")), 409, "\"shop/a\" changed");
+
+        planned = leader.listIndex("shop/");
+        TestRestores.restoreCurrentState(leader);
+        assertFails(planned, List.of(entry("shop/a", "2")), 409, "a snapshot was restored");
     }
 
     @Test
