@@ -30,7 +30,7 @@ public final class RestoreProposals {
     private static final long STEP_BYTES = 512 * 1024;
 
     /** The estimated memory of a second row and its tree nodes, which share the key and the value. */
-    private static final long REINDEXED_KEY_BYTES = 128;
+    private static final long REINDEXED_KEY_BYTES = 192;
 
     private final Consensus consensus;
     private final long term;
