@@ -1,5 +1,6 @@
 package dev.praetor.server;
 
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.server.snapshot.RestoreProposals;
@@ -27,12 +28,16 @@ public final class TestRestores {
 
     /** Saves the state of any server, and restores it on a leader. */
     public static void restore(TestServer source, TestServer leader) {
+        restore(source.node.consensus().snapshot(), leader);
+    }
+
+    public static void restore(StateSnapshot source, TestServer leader) {
         restore(source, leader, state -> new RestoreSteps("test", state));
     }
 
     /** Replaces the leader's state with a copy, as a takeover does. */
     public static void takeOverCurrentState(TestServer leader) {
-        restore(leader, leader, state -> RestoreSteps.forTakeover("test", state, ca -> ca));
+        restore(leader.node.consensus().snapshot(), leader, state -> RestoreSteps.forTakeover("test", state, ca -> ca));
     }
 
     /** Enables the rules that a new cluster or a finished upgrade has for the indexes of keys. */
@@ -45,11 +50,11 @@ public final class TestRestores {
                 .whenDone(_ -> {});
     }
 
-    private static void restore(TestServer source, TestServer leader, Function<InputStream, RestoreSteps> steps) {
+    private static void restore(StateSnapshot source, TestServer leader, Function<InputStream, RestoreSteps> steps) {
         Consensus consensus = leader.node.consensus();
         ByteArrayOutputStream saved = new ByteArrayOutputStream();
         try {
-            StateStreamWriter.write(source.node.consensus().snapshot(), saved);
+            StateStreamWriter.write(source, saved);
             new RestoreProposals(consensus, consensus.leadership().term())
                     .restore(steps.apply(new ByteArrayInputStream(saved.toByteArray())));
         } catch (IOException cause) {

@@ -2,6 +2,7 @@ package dev.praetor.envoy.input;
 
 import dev.praetor.model.catalog.EnvoyExtension;
 import dev.praetor.model.central.ServiceConfigResponse;
+import dev.praetor.model.config.Protocols;
 import dev.praetor.model.config.entry.DestinationConfig;
 import java.util.List;
 import java.util.Locale;
@@ -15,10 +16,9 @@ import java.util.Objects;
  */
 public record ServiceSettings(String protocol, DestinationConfig destination, List<EnvoyExtension> extensions) {
     public static ServiceSettings of(ServiceConfigResponse resolved) {
-        Object protocol =
-                resolved.proxyConfig() == null ? null : resolved.proxyConfig().get("protocol");
+        String protocol = Protocols.ofProxyConfig(resolved.proxyConfig());
         return new ServiceSettings(
-                protocol instanceof String name && !name.isEmpty() ? name.toLowerCase(Locale.ROOT) : "tcp",
+                protocol.isEmpty() ? "tcp" : protocol.toLowerCase(Locale.ROOT),
                 resolved.destination(),
                 Objects.requireNonNullElse(resolved.envoyExtensions(), List.of()));
     }

@@ -78,7 +78,7 @@ class ProxyImpactAnalyzerTest {
     }
 
     private static ProxyImpact impact(StateSnapshot before, ConfigEntry written, Authorizer caller) {
-        TrialState trial = new TrialState(before);
+        TrialState trial = TrialState.of(before);
         assertThat(trial.writeAll(List.of(written))).isNull();
         return new ProxyImpactAnalyzer()
                 .compare(before, trial.snapshot(), new ImpactAnalyzer.Environment("dc1", "consul", true), caller);

@@ -12,6 +12,7 @@ import java.util.List;
  */
 public final class ConsulFeatures {
     private static final List<Feature> ALL = List.of(
+            Feature.CHAIN_RULES,
             Feature.ID_CASE,
             Feature.MIGRATION_CHECK,
             Feature.KEY_INDEXES,

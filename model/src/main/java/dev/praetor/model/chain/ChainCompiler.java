@@ -46,7 +46,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChainCompiler {
 
+    /** Also where validation ends, so a change needs a gated feature. */
     private static final int MAX_MEBIBYTES = 8;
+
     private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /**
@@ -81,7 +83,7 @@ public final class ChainCompiler {
         this.overrides = overrides;
         this.budget = budget(service);
         boolean routingEnabled = overrides.protocol().isEmpty() || Protocols.isHttp(overrides.protocol());
-        this.graph = ChainGraph.forCompilation(entries, service, datacenter, routingEnabled, budget);
+        this.graph = new ChainGraph(entries, service, datacenter, routingEnabled, budget).traverse();
         this.proxyDefaults = Objects.requireNonNullElse(entries.proxyDefaults(), ProxyConfigEntryCodec.ZERO);
     }
 
@@ -97,18 +99,22 @@ public final class ChainCompiler {
     }
 
     /**
-     * Validates the chain of a service for the state machine, without building it.
+     * Validates the chain of a service without building it. Size alone never makes a chain invalid, because Consul has
+     * no limit: validation ends where the chain is certain to be too large to compile.
      *
      * @throws ChainException if the chain is invalid
      */
     public static Summary validate(EntryLookup entries, String service) {
-        ChainGraph graph = ChainGraph.forValidation(entries, service);
+        // The datacenter affects only error messages, in which Consul always uses this name.
+        ChainGraph graph = new ChainGraph(entries, service, "dc1", true, budget(service));
+        try {
+            graph.traverse();
+        } catch (ChainException invalid) {
+            if (!invalid.isOverLimit()) {
+                throw invalid;
+            }
+        }
         return new Summary(graph.protocol(), graph.routes());
-    }
-
-    /** Charges the part of validating a resolver that the size of the entry does not bound. */
-    public static void chargeValidation(ServiceResolverConfigEntry resolver, Budget budget) {
-        budget.charge(ChainGraph.ITEM_BYTES * FailoverVisits.repeats(resolver));
     }
 
     /** A compiled chain can be exponential in the size of its entries. */
@@ -123,7 +129,8 @@ public final class ChainCompiler {
         graph.splitters().forEach(this::flatten);
         ServiceRouterConfigEntry router = graph.router();
         DiscoveryGraphNode start = router == null ? node(graph.edge(null)) : routerNode(router);
-        ServiceConfigEntry defaults = serviceDefaults(service);
+        ServiceConfigEntry defaults =
+                Objects.requireNonNullElse(entries.serviceDefaults(service), ServiceConfigEntryCodec.ZERO);
         List<EnvoyExtension> extensions = Stream.concat(
                         Stream.ofNullable(proxyDefaults.envoyExtensions()),
                         Stream.ofNullable(defaults.envoyExtensions()))
@@ -281,7 +288,8 @@ public final class ChainCompiler {
 
     private DiscoveryTarget newTarget(Target target) {
         ServiceResolverConfigEntry resolver = resolver(target);
-        ServiceConfigEntry defaults = serviceDefaults(target.service());
+        ServiceConfigEntry defaults =
+                Objects.requireNonNullElse(graph.defaultsOf(target), ServiceConfigEntryCodec.ZERO);
         boolean external = !defaults.externalSni().isEmpty();
         boolean dialedDirectly = defaults.transparentProxy().dialedDirectly()
                 || proxyDefaults.transparentProxy().dialedDirectly();
@@ -331,10 +339,6 @@ public final class ChainCompiler {
     }
 
     private ServiceResolverConfigEntry resolver(Target target) {
-        return Objects.requireNonNullElse(entries.resolver(target.service()), ServiceResolverConfigEntryCodec.ZERO);
-    }
-
-    private ServiceConfigEntry serviceDefaults(String name) {
-        return Objects.requireNonNullElse(entries.serviceDefaults(name), ServiceConfigEntryCodec.ZERO);
+        return Objects.requireNonNullElse(graph.resolverOf(target), ServiceResolverConfigEntryCodec.ZERO);
     }
 }

@@ -5,6 +5,7 @@ import dev.praetor.base.memory.Budget;
 import dev.praetor.model.config.EntryId;
 import dev.praetor.model.config.EntryLookup;
 import dev.praetor.model.config.Protocols;
+import dev.praetor.model.config.ServiceLinks;
 import dev.praetor.model.config.chain.ServiceResolverConfigEntry;
 import dev.praetor.model.config.chain.ServiceResolverFailover;
 import dev.praetor.model.config.chain.ServiceResolverFailoverTarget;
@@ -39,24 +40,15 @@ import org.jspecify.annotations.Nullable;
  * Traverses a service's config entries from its router through splitters to resolvers, and rejects missing subsets,
  * cycles and protocol mismatches. Each splitter and target is visited once.
  *
- * <p>Validation runs in the state machine, so its verdicts and messages must never change: servers of different
- * releases would diverge. It differs from compilation where the code tests {@link #validating}.
+ * <p>Compilation and validation share these rules. Validation runs in the state machine, so a change of its verdicts
+ * needs a gated feature: servers of different releases would diverge. {@link LegacyChainGraph} is the result of one.
  */
-final class ChainGraph {
+sealed class ChainGraph permits LegacyChainGraph {
 
     /** The approximate size of a split's or target's fixed fields. */
     static final int ITEM_BYTES = 256;
 
-    private static final long DIAGNOSIS_BYTES = 8L << 20;
     private static final String TCP = "tcp";
-
-    private enum Mode {
-        COMPILE,
-        /** Decides whether the chain is valid. Datacenters do not affect that, so it skips equivalent failovers. */
-        VALIDATE,
-        /** Follows every failover from every subset and datacenter, which decides the order of several errors. */
-        DIAGNOSE
-    }
 
     /** Where a route or split leads: the service's splitter if {@code split}, otherwise the target's resolver. */
     record Edge(Target target, boolean split) {}
@@ -65,12 +57,12 @@ final class ChainGraph {
     private final String service;
     private final String datacenter;
     private final boolean routingEnabled;
-    private final Mode mode;
     private final Budget budget;
-    private final FailoverVisits failoverVisits = new FailoverVisits();
 
     /** Maps each visited target to the one that its redirects and default subset lead to. */
     private final Map<Target, Target> resolved = new HashMap<>();
+    /** The first target of each service and peer. It stands for all subsets, because they share its ID. */
+    private final Map<List<String>, Target> peerTargets = new HashMap<>();
     /** The unresolved failover targets of each resolved target. */
     private final Map<Target, List<Target>> failovers = new HashMap<>();
     /** The fully visited splitters by service, each after those that it leads to. */
@@ -81,37 +73,22 @@ final class ChainGraph {
     private final Deque<Runnable> steps = new ArrayDeque<>();
 
     private @Nullable ServiceRouterConfigEntry router;
+    private @Nullable Set<String> linkedServices;
+    private @Nullable String defaultProtocol;
     private String protocol = "";
     private boolean routingIgnored;
 
-    private ChainGraph(
-            EntryLookup entries, String service, String datacenter, boolean routingEnabled, Mode mode, Budget budget) {
+    /** @param routingEnabled false to ignore routers and splitters */
+    ChainGraph(EntryLookup entries, String service, String datacenter, boolean routingEnabled, Budget budget) {
         // A lookup takes time in proportion to the name, which all targets of a service share.
         Map<EntryId, Optional<ConfigEntry>> found = new HashMap<>();
         this.entries = (kind, name) -> found.computeIfAbsent(
                         new EntryId(kind, name), _ -> Optional.ofNullable(entries.find(kind, name)))
                 .orElse(null);
-        this.mode = mode;
         this.service = service;
         this.datacenter = datacenter;
         this.routingEnabled = routingEnabled;
         this.budget = budget;
-    }
-
-    /** Accepts a chain of any size. The budget of the diagnosis only selects among the errors of an invalid chain. */
-    static ChainGraph forValidation(EntryLookup entries, String service) {
-        try {
-            return new ChainGraph(entries, service, "", true, Mode.VALIDATE, Budget.unlimited()).traverse();
-        } catch (ChainException invalid) {
-            return new ChainGraph(entries, service, "", true, Mode.DIAGNOSE, new Budget(DIAGNOSIS_BYTES, () -> invalid))
-                    .traverse();
-        }
-    }
-
-    /** @param routingEnabled false to ignore routers and splitters */
-    static ChainGraph forCompilation(
-            EntryLookup entries, String service, String datacenter, boolean routingEnabled, Budget budget) {
-        return new ChainGraph(entries, service, datacenter, routingEnabled, Mode.COMPILE, budget).traverse();
     }
 
     String protocol() {
@@ -120,7 +97,7 @@ final class ChainGraph {
 
     /** Returns whether the chain has a router or splitter. */
     boolean routes() {
-        return router != null || !splitters.isEmpty();
+        return router != null || !splitters.isEmpty() || !path.isEmpty();
     }
 
     /** Returns whether a router or splitter was ignored. */
@@ -172,11 +149,8 @@ final class ChainGraph {
         return splitter == null ? null : splitter.splits();
     }
 
-    private boolean validating() {
-        return mode != Mode.COMPILE;
-    }
-
-    private ChainGraph traverse() {
+    /** @throws ChainException if the chain is invalid or exceeds the budget */
+    ChainGraph traverse() {
         ServiceRouterConfigEntry found = entries.router(service);
         routingIgnored = found != null && !routingEnabled;
         List<Edge> edges = new ArrayList<>();
@@ -263,9 +237,27 @@ final class ChainGraph {
         budget.charge(ITEM_BYTES + target.length());
     }
 
-    /** As in Consul, a compiled chain applies a local resolver to a peer's service of the same name. */
-    private @Nullable ServiceResolverConfigEntry resolverOf(Target target) {
-        return validating() && !target.isLocal() ? null : entries.resolver(target.service());
+    @Nullable
+    ServiceResolverConfigEntry resolverOf(Target target) {
+        ServiceResolverConfigEntry resolver = entries.resolver(target.service());
+        return resolver != null && usesLocalEntries(target) ? resolver : null;
+    }
+
+    @Nullable
+    ServiceConfigEntry defaultsOf(Target target) {
+        ServiceConfigEntry defaults = entries.serviceDefaults(target.service());
+        return defaults != null && usesLocalEntries(target) ? defaults : null;
+    }
+
+    /** As in Consul, a peer's service uses the entries of its local namesake if the chain links to that name. */
+    boolean usesLocalEntries(Target target) {
+        if (target.isLocal() || target.service().equals(service)) {
+            return true;
+        }
+        if (linkedServices == null) {
+            linkedServices = ServiceLinks.ofChain(entries, service);
+        }
+        return linkedServices.contains(target.service());
     }
 
     private Target next(Target target, ServiceResolverConfigEntry resolver) {
@@ -281,15 +273,12 @@ final class ChainGraph {
                 : target;
     }
 
-    /** In a compiled chain, a target has either a datacenter or a peer. */
-    private Target located(Target target) {
-        if (mode == Mode.VALIDATE) {
-            return new Target(target.service(), target.subset(), "", target.peer());
+    /** Gives a target either a datacenter or a peer. */
+    Target located(Target target) {
+        if (!target.isLocal()) {
+            return peerTargets.computeIfAbsent(List.of(target.service(), target.peer()), _ -> target.in(""));
         }
-        if (validating() || target.isLocal() != target.datacenter().isEmpty()) {
-            return target;
-        }
-        return new Target(target.service(), target.subset(), target.isLocal() ? datacenter : "", target.peer());
+        return target.datacenter().isEmpty() ? target.in(datacenter) : target;
     }
 
     private void requireResolvable(Target target, @Nullable ServiceResolverConfigEntry resolver) {
@@ -319,25 +308,31 @@ final class ChainGraph {
                 + " has an external SNI set; cannot define " + feature + " for external services");
     }
 
-    /** Traffic never fails over twice, but validation also follows the failover of a failover target. */
-    private void visitFailover(Target target) {
+    void visitFailover(Target target) {
         if (failovers.containsKey(target)) {
             return;
         }
         ServiceResolverConfigEntry resolver = resolverOf(target);
         ServiceResolverFailover failover = failoverOf(resolver, target);
-        if (resolver == null || failover == null || (mode == Mode.VALIDATE && !failoverVisits.add(target, resolver))) {
+        if (resolver == null || failover == null || skipsFailover(target, resolver)) {
             return;
         }
         List<Target> candidates = candidates(target, failover);
         candidates.forEach(this::charge);
         failovers.put(target, candidates);
-        schedule(candidates, candidate -> {
-            Target result = resolve(candidate, target.service());
-            if (validating()) {
-                visitFailover(result);
-            }
-        });
+        schedule(candidates, candidate -> failedOverTo(resolve(candidate, target.service())));
+    }
+
+    boolean skipsFailover(Target target, ServiceResolverConfigEntry resolver) {
+        return false;
+    }
+
+    void failedOverTo(Target target) {
+        // Traffic never fails over twice.
+    }
+
+    List<String> datacentersOf(ServiceResolverFailover failover) {
+        return Objects.requireNonNullElse(failover.datacenters(), List.of());
     }
 
     static @Nullable ServiceResolverFailover failoverOf(@Nullable ServiceResolverConfigEntry resolver, Target target) {
@@ -347,9 +342,9 @@ final class ChainGraph {
 
     private List<Target> candidates(Target target, ServiceResolverFailover failover) {
         List<ServiceResolverFailoverTarget> targets = Objects.requireNonNullElse(failover.targets(), List.of());
-        List<String> datacenters = Objects.requireNonNullElse(failover.datacenters(), List.of());
+        List<String> datacenters = datacentersOf(failover);
         Stream<Target> candidates = targets.isEmpty()
-                ? (validating() || datacenters.isEmpty() ? Stream.of("") : datacenters.stream())
+                ? (datacenters.isEmpty() ? Stream.of("") : datacenters.stream())
                         .map(name -> target.with(failover.service(), failover.serviceSubset(), name, ""))
                 : targets.stream().map(to -> target.with(to.service(), to.serviceSubset(), to.datacenter(), to.peer()));
         return candidates
@@ -360,7 +355,7 @@ final class ChainGraph {
 
     /** Requires all services in the chain to use the same protocol. */
     private void requireProtocol(String name, String link) {
-        String actual = validating() ? protocolOf(name) : protocolOf(name).toLowerCase(Locale.ROOT);
+        String actual = normalized(protocolOf(name));
         if (protocol.isEmpty()) {
             protocol = actual;
         } else if (!protocol.equals(actual)) {
@@ -378,12 +373,18 @@ final class ChainGraph {
         if (defaults != null) {
             return defaults.protocol().isEmpty() ? TCP : defaults.protocol();
         }
-        ProxyConfigEntry proxies = entries.proxyDefaults();
-        return proxies != null
-                        && proxies.config() != null
-                        && proxies.config().get("protocol") instanceof String configured
-                        && !configured.isEmpty()
-                ? configured
-                : TCP;
+        if (defaultProtocol == null) {
+            ProxyConfigEntry proxies = entries.proxyDefaults();
+            defaultProtocol = proxies == null || proxies.config() == null ? "" : protocolIn(proxies.config());
+        }
+        return defaultProtocol.isEmpty() ? TCP : defaultProtocol;
+    }
+
+    String protocolIn(Map<String, Object> config) {
+        return Protocols.ofProxyConfig(config);
+    }
+
+    String normalized(String name) {
+        return name.toLowerCase(Locale.ROOT);
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lets validation follow a failover once, instead of once for each target that it applies to. Not thread-safe.
+ * Lets {@link LegacyChainGraph} follow a failover once, instead of once for each of its sources. Not thread-safe.
  *
  * <p>Apart from the datacenter, the validity of a failover depends on its source in only two ways. A peer's service
  * inherits the subset, which is invalid for every subset alike. And a subset is inherited only if the service name has

@@ -3,7 +3,7 @@ package dev.praetor.model.chain;
 /**
  * A service, or a subset of it, in a datacenter or peer.
  *
- * @param datacenter empty for the local one during validation, and for a peer's service during compilation
+ * @param datacenter empty for a peer's service, and for the local one in {@link LegacyChainGraph}
  */
 record Target(String service, String subset, String datacenter, String peer) {
 
@@ -25,6 +25,10 @@ record Target(String service, String subset, String datacenter, String peer) {
                 toPeer);
     }
 
+    Target in(String otherDatacenter) {
+        return new Target(service, subset, otherDatacenter, peer);
+    }
+
     String id() {
         return isLocal()
                 ? subsetPrefix() + qualified(service) + "." + datacenter
@@ -38,7 +42,7 @@ record Target(String service, String subset, String datacenter, String peer) {
 
     /** Returns the name in error messages. Like Consul, validation calls the local datacenter {@code dc1}. */
     String describe() {
-        return isLocal() ? id() + (datacenter.isEmpty() ? "dc1" : "") : subsetPrefix() + id();
+        return isLocal() && datacenter.isEmpty() ? id() + "dc1" : id();
     }
 
     String sni(String trustDomain) {

@@ -1,6 +1,9 @@
 package dev.praetor.model.config;
 
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Service mesh protocols. */
 public final class Protocols {
@@ -16,5 +19,19 @@ public final class Protocols {
 
     public static boolean isHttp2(String protocol) {
         return protocol.equals("http2") || protocol.equals("grpc");
+    }
+
+    /** Returns the protocol in a proxy's {@code Config}, or an empty string. As in Consul, the key may have any case. */
+    public static String ofProxyConfig(@Nullable Map<String, Object> config) {
+        if (config == null) {
+            return "";
+        }
+        // The greatest spelling is the lowercase one, and does not depend on the map's order.
+        Object value = config.keySet().stream()
+                .filter("protocol"::equalsIgnoreCase)
+                .max(Comparator.naturalOrder())
+                .map(config::get)
+                .orElse("");
+        return value instanceof String protocol ? protocol : "";
     }
 }

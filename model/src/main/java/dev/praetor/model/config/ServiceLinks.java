@@ -13,6 +13,11 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.gateway.IngressGatewayConfigEntry;
 import dev.praetor.model.config.gateway.IngressListener;
 import dev.praetor.model.config.gateway.IngressService;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -41,6 +46,28 @@ public final class ServiceLinks {
             default -> {}
         }
         return links.names;
+    }
+
+    /** Returns a service and all that its router, and then splitters and resolvers, link to directly or indirectly. */
+    public static Set<String> ofChain(EntryLookup entries, String service) {
+        Set<String> linked = new HashSet<>(Set.of(service));
+        ServiceRouterConfigEntry router = entries.router(service);
+        if (router != null) {
+            linked.addAll(of(router));
+        }
+        for (String kind : List.of(ServiceSplitterConfigEntry.KIND, ServiceResolverConfigEntry.KIND)) {
+            Set<String> visited = new HashSet<>();
+            Deque<String> pending = new ArrayDeque<>(linked);
+            while (!pending.isEmpty()) {
+                ConfigEntry entry = entries.find(kind, pending.pop());
+                if (entry != null && visited.add(entry.name())) {
+                    Set<String> next = of(entry);
+                    linked.addAll(next);
+                    pending.addAll(next);
+                }
+            }
+        }
+        return linked;
     }
 
     private void add(String service) {

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.config.EntryLookup;
+import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.batch.EntryWarnings;
 import dev.praetor.model.config.chain.ServiceResolverConfigEntryBuilder;
 import dev.praetor.model.config.chain.ServiceResolverFailoverBuilder;
 import dev.praetor.model.config.chain.ServiceResolverFailoverTarget;
 import dev.praetor.model.config.chain.ServiceResolverSubset;
 import dev.praetor.model.config.chain.ServiceSplit;
+import dev.praetor.model.config.chain.ServiceSplitBuilder;
 import dev.praetor.model.config.chain.ServiceSplitterConfigEntryBuilder;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.entry.HTTPHeaderModifiers;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,12 +135,45 @@ class ChainCompilerTest {
     }
 
     @Test
-    void validatesAFailoverOnceForAllSubsetsAndDatacenters() {
+    void legacyRulesValidateAFailoverOnceForAllSubsetsAndDatacenters() {
         EntryLookup valid = EntryLookup.of(List.of(failoverToEverySubsetAndDatacenter(20_000, "s0")));
         EntryLookup invalid = EntryLookup.of(List.of(failoverToEverySubsetAndDatacenter(20_000, "missing")));
 
-        assertThat(ChainCompiler.validate(valid, "web")).isEqualTo(new ChainCompiler.Summary("tcp", false));
-        assertThatThrownBy(() -> ChainCompiler.validate(invalid, "web"))
+        assertThat(LegacyChainGraph.validate(valid, "web")).isEqualTo(new ChainCompiler.Summary("tcp", false));
+        assertThatThrownBy(() -> LegacyChainGraph.validate(invalid, "web"))
                 .hasMessage("service \"web\" does not have a subset named \"missing\"");
+    }
+
+    @Test
+    void validationEndsWhereAChainIsTooLargeToCompile() {
+        ServiceSplit[] splits = IntStream.range(0, 20_000)
+                .mapToObj(n -> new ServiceSplitBuilder().serviceSubset("s" + n).build())
+                .toArray(ServiceSplit[]::new);
+        ConfigEntry splitter = splitter("web", splits);
+        EntryLookup entries = EntryLookup.of(List.of(HTTP, splitter, failoverToEverySubsetAndDatacenter(20_000, "s0")));
+
+        assertThat(ChainCompiler.validate(entries, "web")).isEqualTo(new ChainCompiler.Summary("http", true));
+        assertThat(EntryWarnings.of(splitter, entries, false))
+                .singleElement()
+                .asString()
+                .contains("proxies cannot use the discovery chain", "limit of 8 MiB");
+    }
+
+    /** The expected targets are those of Consul 1.21.4. */
+    @Test
+    void aPeersServiceUsesALocalResolverOnlyIfTheChainLinksToIt() {
+        ConfigEntry db = new ServiceResolverConfigEntryBuilder()
+                .name("db")
+                .defaultSubset("v1")
+                .subsets(Map.of("v1", new ServiceResolverSubset("", false)))
+                .build();
+        Map<String, String> peer = Map.of("Service", "db", "Peer", "east");
+        ConfigEntry failover = EntryReader.read(Map.of(
+                "Kind", "service-resolver", "Name", "web", "Failover", Map.of("*", Map.of("Targets", List.of(peer)))));
+        ConfigEntry redirect = EntryReader.read(Map.of("Kind", "service-resolver", "Name", "web", "Redirect", peer));
+
+        assertThat(compile(List.of(db, failover), "web").targets())
+                .containsOnlyKeys("web.default.default.dc1", "db.default.default.external.east");
+        assertThat(compile(List.of(db, redirect), "web").targets()).containsOnlyKeys("v1.db.default.default.dc1");
     }
 }

@@ -90,7 +90,14 @@ public final class FeatureGate extends ForwardingConsensus {
 
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
+        ChainRulesUse chainRules = ChainRulesUse.of(command, raft.snapshot());
+        if (!chainRules.error().isEmpty()) {
+            return Reply.of(new Submission.NotAccepted(chainRules.error()));
+        }
         Feature feature = nextFeature(command);
+        if (chainRules.isNeeded() && isOpen(feature)) {
+            feature = Feature.CHAIN_RULES;
+        }
         if (isOpen(feature)) {
             return raft.apply(command, expectedTerm);
         }

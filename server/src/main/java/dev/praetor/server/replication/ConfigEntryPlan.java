@@ -10,6 +10,7 @@ import dev.praetor.model.config.entry.MeshConfigEntry;
 import dev.praetor.model.config.entry.MeshConfigEntryBuilder;
 import dev.praetor.model.config.entry.ProxyConfigEntry;
 import dev.praetor.model.config.entry.ServiceConfigEntry;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.server.endpoint.GatedFields;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.StateSnapshot;
@@ -17,6 +18,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.config.ConfigEntryStateModule;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.TrialState;
+import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.modules.MessageType;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,7 +56,7 @@ final class ConfigEntryPlan {
     private record Change(ConfigEntry entry, boolean deletes) {
 
         boolean tryOn(TrialState trial) {
-            return deletes ? trial.delete(entry) : trial.write(entry);
+            return trial.apply(command()).isEmpty();
         }
 
         boolean isPermissive() {
@@ -90,7 +92,16 @@ final class ConfigEntryPlan {
             return untried(remaining, mesh);
         }
         List<Command> commands = new ArrayList<>();
-        TrialState trial = new TrialState(state);
+        TrialState trial = TrialState.of(state);
+        boolean legacyRules = !UsedFeatures.contains(state, Feature.CHAIN_RULES);
+        if (legacyRules) {
+            // A change that needs the feature fails while a server is old or down, and must not hold up the others.
+            List<Change> late = new ArrayList<>(remaining);
+            moveValid(TrialState.withUsedFeatures(state), late, new ArrayList<>());
+            remaining.removeAll(late);
+            moveValid(trial, remaining, commands);
+            remaining.addAll(late);
+        }
         moveValid(trial, remaining, commands);
         boolean permissive = remaining.stream().anyMatch(Change::isPermissive);
         if (permissive) {
@@ -108,8 +119,20 @@ final class ConfigEntryPlan {
         if (permissive) {
             commands.add(restore(mesh).command());
         }
+        if (legacyRules) {
+            nameChainRules(state, commands);
+        }
         remaining.forEach(change -> commands.add(change.command()));
         return commands;
+    }
+
+    /** Marks the valid commands that need the feature. The gate cannot tell while the earlier ones are in flight. */
+    private static void nameChainRules(StateSnapshot state, List<Command> valid) {
+        TrialState trial = TrialState.withUsedFeatures(state);
+        valid.replaceAll(
+                command -> trial.apply(command).isEmpty() || command.feature().isGated()
+                        ? command
+                        : new Command(command.type(), command.request(), Feature.CHAIN_RULES));
     }
 
     /**

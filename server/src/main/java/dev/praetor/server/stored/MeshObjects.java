@@ -130,7 +130,6 @@ record MeshObjects(ProxySettingsValidator validator) {
         }
     }
 
-    /** Compilation follows Consul, but the validation of later writes is stricter. */
     private static void chain(EntryLookup entries, String service, Problems problems) {
         String subject = subject("discovery chain", service);
         String fix = "Correct the service's router, splitter or resolver";
@@ -142,12 +141,6 @@ record MeshObjects(ProxySettingsValidator validator) {
             } else {
                 problems.warn(subject, "it does not compile, as in Consul: " + invalid.text(), fix);
             }
-            return;
-        }
-        try {
-            ChainCompiler.validate(entries, service);
-        } catch (ChainException invalid) {
-            problems.warn(subject, "it works, but writes that affect it are rejected: " + invalid.text(), fix);
         }
     }
 

@@ -47,7 +47,7 @@ public final class ApplyConfigBatch implements CommandHandler<ConfigBatchRequest
             replaced.add(stored.find(entry.kind(), entry.name()));
         }
         entries.forEach(store::setUnchecked);
-        ChainChecks chains = ChainChecks.forBatch();
+        ChainChecks chains = ChainChecks.forBatch(transaction, entries, replaced);
         for (int position = 0; position < entries.size(); position++) {
             try {
                 EntryChecks.validate(transaction, entries.get(position), replaced.get(position), chains);

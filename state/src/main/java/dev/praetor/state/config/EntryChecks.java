@@ -29,7 +29,7 @@ final class EntryChecks {
      * @param existing the entry being replaced; {@code null} for a new entry
      */
     static void validate(StateReader state, ConfigEntry entry, @Nullable ConfigEntry existing) {
-        validate(state, entry, existing, ChainChecks.forSingleWrite());
+        validate(state, entry, existing, ChainChecks.forSingleWrite(state));
     }
 
     static void validate(StateReader state, ConfigEntry entry, @Nullable ConfigEntry existing, ChainChecks chains) {
@@ -67,7 +67,7 @@ final class EntryChecks {
                 }
             }
         }
-        ServiceGraph.validate(entries, ChainChecks.forSingleWrite(), entry, true);
+        ServiceGraph.validate(entries, ChainChecks.forSingleWrite(state), entry, true);
     }
 
     /**

@@ -2,8 +2,12 @@ package dev.praetor.state.config;
 
 import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.feature.Feature;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.command.CommandRejectedException;
+import dev.praetor.state.feature.UsedFeatures;
+import dev.praetor.state.system.SystemStateModule;
 import dev.praetor.state.table.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +18,34 @@ public final class TrialState {
     private final StateSnapshot base;
     private final Transaction transaction;
 
-    public TrialState(StateSnapshot base) {
+    private TrialState(StateSnapshot base) {
         this.base = base;
         this.transaction = new Transaction(base.tables());
+    }
+
+    /** Returns a copy that uses {@link Feature#CHAIN_RULES}, as the leader does when a write needs it. */
+    public static TrialState of(StateSnapshot base) {
+        TrialState trial = new TrialState(base);
+        trial.begin();
+        SystemStateModule.SYSTEM_METADATA.apply(UsedFeatures.firstUse(Feature.CHAIN_RULES), trial.transaction);
+        return trial;
+    }
+
+    /** Returns a copy that uses only the features that the cluster has used so far. */
+    public static TrialState withUsedFeatures(StateSnapshot base) {
+        return new TrialState(base);
+    }
+
+    /** Applies a config entry command, and returns its error or an empty string. */
+    public String apply(Command command) {
+        begin();
+        try {
+            return command.type().apply(command.request(), transaction) instanceof ApplyConfigBatch.Rejection rejection
+                    ? rejection.error()
+                    : "";
+        } catch (CommandRejectedException invalid) {
+            return invalid.text();
+        }
     }
 
     /** Applies a batch and returns null, or returns why it is invalid. */
@@ -27,28 +56,6 @@ public final class TrialState {
         return new ApplyConfigBatch().apply(batch, transaction) instanceof ApplyConfigBatch.Rejection rejection
                 ? rejection
                 : null;
-    }
-
-    /** Applies a single write and returns whether it is valid. */
-    public boolean write(ConfigEntry entry) {
-        begin();
-        try {
-            new EntryStore(transaction).set(entry);
-            return true;
-        } catch (CommandRejectedException invalid) {
-            return false;
-        }
-    }
-
-    /** Deletes an entry and returns whether that is valid. */
-    public boolean delete(ConfigEntry entry) {
-        begin();
-        try {
-            new EntryStore(transaction).delete(entry);
-            return true;
-        } catch (CommandRejectedException invalid) {
-            return false;
-        }
     }
 
     /** Returns the state after the writes. Services that they add have no virtual IP yet. */

@@ -226,12 +226,10 @@ public record GetServiceTopology(String service, String gatewayKind, boolean def
                 && !own.protocol().isEmpty()) {
             return own.protocol();
         }
-        return FindEntries.get(state, ProxyConfigEntry.KIND, "global") instanceof ProxyConfigEntry proxies
-                        && proxies.config() != null
-                        && proxies.config().get("protocol") instanceof String protocol
-                        && !protocol.isEmpty()
-                ? protocol
-                : "tcp";
+        String protocol = FindEntries.get(state, ProxyConfigEntry.KIND, "global") instanceof ProxyConfigEntry proxies
+                ? Protocols.ofProxyConfig(proxies.config())
+                : "";
+        return protocol.isEmpty() ? "tcp" : protocol;
     }
 
     @Override

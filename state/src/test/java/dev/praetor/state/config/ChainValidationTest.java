@@ -41,7 +41,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The state machine must accept and reject the same chains as earlier releases, or replicas would diverge. */
+/**
+ * Until the first use of {@code chain-rules}, the state machine must accept and reject the same chains as earlier
+ * releases, or replicas would diverge. From then on, it must agree with compilation.
+ */
 class ChainValidationTest {
 
     private static final List<String> SERVICES = List.of("a", "b", "c", "d", "A");
@@ -64,7 +67,7 @@ class ChainValidationTest {
                     ReleasedChainCheck.Chain chain = ReleasedChainCheck.follow(entries, service);
                     return new ChainCompiler.Summary(chain.protocol(), chain.divides());
                 });
-                assertThat(outcome(() -> ChainChecks.forSingleWrite().require(entries, service)))
+                assertThat(outcome(() -> ChainChecks.forSingleWrite(state).require(entries, service)))
                         .as(() -> service + " in " + stored)
                         .isEqualTo(expected);
                 outcomes.add(expected);
@@ -84,6 +87,41 @@ class ChainValidationTest {
                         "cannot define redirects",
                         "cannot define subsets",
                         "cannot define failover");
+    }
+
+    @Test
+    void acceptsExactlyWhatCompiles() {
+        Set<String> verdicts = new HashSet<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            List<ConfigEntry> written = entries();
+            Transaction state = new Transaction(
+                    TrialState.of(StateModules.SCHEMA.emptyState()).snapshot().tables());
+            state.begin(2);
+            written.forEach(entry -> state.put(ConfigTables.ENTRIES, entry));
+            Entries entries = new Entries(state, written.getFirst(), false);
+            ChainChecks checks = ChainChecks.forBatch(state, written, new ArrayList<>());
+            for (String service : SERVICES) {
+                String compiled = protocol(
+                        () -> ChainCompiler.compile(entries, service, any("dc1", "dc2", "dc3"), "", ChainOverrides.NONE)
+                                .protocol());
+                String legacy = protocol(
+                        () -> ReleasedChainCheck.follow(entries, service).protocol());
+
+                assertThat(protocol(() -> checks.require(entries, service).protocol()))
+                        .as(() -> service + " in " + written)
+                        .isEqualTo(compiled);
+                verdicts.add(legacy + " to " + compiled);
+            }
+        }
+        assertThat(verdicts).contains("http to http", "invalid to http", "http to invalid", "invalid to invalid");
+    }
+
+    private static String protocol(Supplier<String> check) {
+        try {
+            return check.get();
+        } catch (ChainException | CommandRejectedException rejected) {
+            return "invalid";
+        }
     }
 
     private void compilesToConsistentGraphOrIsRejected(Entries entries, String service) {
@@ -137,7 +175,9 @@ class ChainValidationTest {
         List<ConfigEntry> entries = new ArrayList<>();
         entries.add(new ProxyConfigEntryBuilder()
                 .name("global")
-                .config(Map.of("protocol", any("http", "http", "http", "http", "HTTP", "")))
+                .config(Map.of(
+                        any("protocol", "protocol", "protocol", "Protocol"),
+                        any("http", "http", "http", "http", "HTTP", "")))
                 .build());
         for (String name : SERVICES) {
             if (random.nextInt(6) == 0) {
@@ -256,7 +296,8 @@ class ChainValidationTest {
                     .build();
             Entries entries = new Entries(StateModules.SCHEMA.emptyState(), resolver, false);
 
-            assertThat(outcome(() -> ChainChecks.forSingleWrite().require(entries, "ab")))
+            assertThat(outcome(() -> ChainChecks.forSingleWrite(StateModules.SCHEMA.emptyState())
+                            .require(entries, "ab")))
                     .as(resolver::toString)
                     .isEqualTo(outcome(() -> new ChainCompiler.Summary(
                             ReleasedChainCheck.follow(entries, "ab").protocol(), false)));

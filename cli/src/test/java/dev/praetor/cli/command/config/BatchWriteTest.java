@@ -150,13 +150,14 @@ class BatchWriteTest {
     }
 
     @Test
-    void warnsAboutAChainThatDoesNotCompile() throws IOException {
+    void rejectsAChainThatDoesNotCompile() throws IOException {
         Run run = write(
                 "-dry-run",
                 "Kind='service-resolver' Name='a' Redirect { Service='b' Peer='p' }",
                 "Kind='service-resolver' Name='b' Redirect { Service='a' }");
 
-        assertThat(run.error()).contains("proxies cannot use the discovery chain: detected circular resolver redirect");
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.error()).contains("detected circular resolver redirect");
     }
 
     @Test

@@ -126,7 +126,7 @@ record ConfigEntryApplyBatch(
         if (!errors.isEmpty()) {
             return Plan.of(rejected(entries, errors));
         }
-        TrialState trial = new TrialState(before);
+        TrialState trial = TrialState.of(before);
         ApplyConfigBatch.Rejection rejection = trial.writeAll(changed);
         if (rejection != null) {
             return Plan.of(rejected(entries, changed.get(rejection.position()), rejection));

@@ -3,11 +3,12 @@ package dev.praetor.server.endpoint.config;
 import dev.praetor.base.memory.Budget;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.base.memory.MemoryLimitException;
-import dev.praetor.model.chain.ChainCompiler;
+import dev.praetor.model.chain.LegacyChainGraph;
 import dev.praetor.model.config.chain.ServiceResolverConfigEntry;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.gateway.TerminatingGatewayConfigEntry;
 import dev.praetor.server.endpoint.binding.BoundGateways;
+import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.mesh.GatewayVirtualIps;
 import dev.praetor.state.table.StateReader;
 
@@ -20,10 +21,14 @@ final class DerivedWork {
 
     /** Returns the limit that writing an entry would exceed, or an empty string. */
     static String error(ConfigEntry entry, StateReader state) {
+        ConfigEntry stored = ConfigTables.lookup(state).find(entry.kind(), entry.name());
+        if (stored != null && CheckedWrites.isSame(entry, stored)) {
+            return "";
+        }
         try {
             switch (entry) {
                 case ServiceResolverConfigEntry resolver ->
-                    ChainCompiler.chargeValidation(
+                    LegacyChainGraph.chargeValidation(
                             resolver,
                             Budget.of(
                                     MAX_VALIDATION_BYTES,
