@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 public final class JwtProviderCheck {
 
     private static final Pattern HOST_NAME = Pattern.compile("[\\w.-]+");
+    /** A space or control character, or a character that the user info or host may not have. */
+    private static final Pattern UNESCAPED = Pattern.compile("[ \\p{Cntrl}]|^[^/]*+//[^/?#]*[\"<>\\\\^`{|}]");
+
     private static final Pattern PEM = Pattern.compile("-----BEGIN [A-Z0-9 ]*CERTIFICATE-----");
 
     private JwtProviderCheck() {}
@@ -53,6 +56,10 @@ public final class JwtProviderCheck {
         if (!HOST_NAME.matcher(server.host()).matches() && !server.host().contains(":")) {
             throw UnavailableException.failed(
                     "invalid JSONWebKeySet.Remote.URI: " + GoQuote.quote(server.host()) + " is not a host name");
+        }
+        if (UNESCAPED.matcher(remote.uri()).find()) {
+            throw UnavailableException.failed(
+                    "invalid JSONWebKeySet.Remote.URI: percent-encode spaces and special characters");
         }
         return server;
     }

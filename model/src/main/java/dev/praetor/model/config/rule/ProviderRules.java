@@ -4,6 +4,7 @@ import static dev.praetor.base.Lists.orEmpty;
 
 import dev.praetor.base.go.GoBase64;
 import dev.praetor.base.go.GoQuote;
+import dev.praetor.base.http.Url;
 import dev.praetor.model.config.intention.JSONWebKeySet;
 import dev.praetor.model.config.intention.JWKSCluster;
 import dev.praetor.model.config.intention.JWKSTLSCertTrustedCA;
@@ -14,8 +15,7 @@ import dev.praetor.model.config.intention.JWTProviderConfigEntryBuilder;
 import dev.praetor.model.config.intention.LocalJWKS;
 import dev.praetor.model.config.intention.RemoteJWKS;
 import dev.praetor.model.config.intention.RetryPolicyBackOff;
-import java.net.URI;
-import java.net.URISyntaxException;
+import java.net.MalformedURLException;
 import java.util.List;
 import java.util.Set;
 
@@ -89,8 +89,10 @@ final class ProviderRules {
     /** Returns whether the string is an absolute URI or an absolute path. */
     private static boolean isUri(String text) {
         try {
-            return text.startsWith("/") || new URI(text).isAbsolute();
-        } catch (URISyntaxException malformed) {
+            return text.startsWith("/")
+                    || text.equals("*")
+                    || !Url.parse(text).scheme().isEmpty();
+        } catch (MalformedURLException malformed) {
             return false;
         }
     }

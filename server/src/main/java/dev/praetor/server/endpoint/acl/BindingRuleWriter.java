@@ -44,10 +44,17 @@ final class BindingRuleWriter {
             throw new RpcException("cannot find auth method with name \"" + rule.authMethod() + "\"");
         }
         ACLBindingRule toWrite = rule;
+        // An update may keep an expression that only Consul supports.
+        ACLBindingRule stored = tools.find(AclTables.BINDING_RULES, rule.id());
+        boolean unchanged = stored != null && toBindingRule(stored).equals(toBindingRule(rule));
         return validators
                 .runBlocking(() -> {
-                    Bindings.check(
-                            toBindingRule(toWrite), validators.of(method).emptyIdentity(), PolicyTemplates.INSTANCE);
+                    if (!unchanged) {
+                        Bindings.check(
+                                toBindingRule(toWrite),
+                                validators.of(method).emptyIdentity(),
+                                PolicyTemplates.INSTANCE);
+                    }
                     return toWrite;
                 })
                 .then(checked -> tools.holding(

@@ -57,7 +57,7 @@ final class PolicyWriter {
                         "Invalid Policy: A policy with name " + GoQuote.quote(policy.name()) + " already exists");
             }
         }
-        List<String> warnings = parse(policy.rules()).warnings();
+        List<String> warnings = parse(policy).warnings();
         ACLPolicy written = ContentHash.with(policy);
         return tools.write(
                         MessageType.ACL_POLICY_SET,
@@ -115,10 +115,13 @@ final class PolicyWriter {
         }
     }
 
-    private static RuleSet parse(String rules) {
+    /** An update may keep malformed rules that Consul accepted. */
+    private RuleSet parse(ACLPolicy policy) {
+        String rules = policy.rules();
+        ACLPolicy stored = tools.find(AclTables.POLICIES, policy.id());
         RuleSet.requireHeadroom(rules);
         try {
-            return RuleSet.parse(rules);
+            return stored != null && stored.rules().equals(rules) ? RuleSet.parseStored(rules) : RuleSet.parse(rules);
         } catch (RulesException e) {
             throw new RpcException(String.valueOf(e.getMessage()));
         }

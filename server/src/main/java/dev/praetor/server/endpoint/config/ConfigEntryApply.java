@@ -27,7 +27,7 @@ public record ConfigEntryApply(Proposals proposals, VirtualIpActivation virtualI
         }
         ConfigEntry entry = EntryHash.withHash(validate(request.entry()));
         EntryPermissions.requireWrite(permissions, entry);
-        String error = SubmittedEntries.error(entry, validator);
+        String error = SubmittedEntries.error(entry, proposals.state(), validator);
         if (error.isEmpty()) {
             error = DerivedWork.error(entry, proposals.state());
         }

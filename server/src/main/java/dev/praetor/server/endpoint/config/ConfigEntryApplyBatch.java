@@ -109,7 +109,7 @@ record ConfigEntryApplyBatch(
             ConfigEntry stored = ConfigTables.lookup(before).find(entry.kind(), entry.name());
             EntryPermissions.requireWrite(permissions, entry);
             EntryPermissions.requireWriteStored(permissions, entry, stored, before);
-            String error = SubmittedEntries.error(entry, validator);
+            String error = SubmittedEntries.error(entry, before, validator);
             if (error.isEmpty()) {
                 error = DerivedWork.error(entry, before);
             }

@@ -32,6 +32,11 @@ final class EntryWrites {
         this.proposals = proposals;
     }
 
+    @Nullable
+    ServiceIntentionsConfigEntry stored(String destination) {
+        return FindIntentions.entry(proposals.state(), destination);
+    }
+
     /** Computes the new entry from the current one. */
     @FunctionalInterface
     interface Change {

@@ -13,6 +13,8 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.endpoint.Filters;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +35,11 @@ final class WritesByName {
         String destination = intention.destinationName();
         IntentionPermissions.requireWrite(permissions, destination);
         // Only this source is checked, so that a stored mistake in another one never blocks a deny.
-        new PermissionCheck()
-                .firstInvalid(intention.sourceName(), intention.permissions())
-                .ifPresent(invalid -> {
-                    throw new RpcException(invalid.message());
-                });
+        Optional<PermissionCheck.Invalid> invalid =
+                new PermissionCheck().firstInvalid(intention.sourceName(), intention.permissions());
+        if (invalid.isPresent() && !hasStoredPermissions(intention)) {
+            throw new RpcException(invalid.get().message());
+        }
         SourceIntention source = new SourceIntentionBuilder()
                 .name(intention.sourceName())
                 .action(intention.action())
@@ -51,6 +53,15 @@ final class WritesByName {
             return IntentionEntryEdits.withSourceReplaced(
                     current, destination, hasSource(intention.sourceName()), source);
         });
+    }
+
+    private boolean hasStoredPermissions(Intention intention) {
+        ServiceIntentionsConfigEntry stored = writes.stored(intention.destinationName());
+        return stored != null
+                && stored.sources() != null
+                && stored.sources().stream()
+                        .filter(hasSource(intention.sourceName()))
+                        .anyMatch(source -> Objects.equals(source.permissions(), intention.permissions()));
     }
 
     /** Meta belongs to the whole entry. It is accepted if unchanged, so that clients can write back what they read. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryReader;
+import dev.praetor.model.config.batch.ConfigBatchRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.intention.IntentionHTTPHeaderPermission;
 import dev.praetor.model.config.intention.IntentionHTTPPermission;
@@ -17,6 +18,8 @@ import dev.praetor.model.intention.IntentionBuilder;
 import dev.praetor.model.intention.IntentionEntryEdits;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.auth.Permissions;
+import dev.praetor.server.TestEntries;
+import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.config.FindIntentions;
@@ -24,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +88,37 @@ class InvalidPermissionsTest {
                         .sources())
                 .extracting(SourceIntention::name)
                 .containsExactly("web", "api");
+    }
+
+    @Test
+    void aStoredOneMayBeKeptButHidesNoNewOne() {
+        ServiceIntentionsConfigEntry stored = entry(List.of(path("(")));
+        TestRestores.restore(
+                TestEntries.stateWith(stored, TestEntries.entry("service-defaults", "db", "'Protocol': 'http'")),
+                server);
+        Function<String, ConfigEntryRequest> adding = regex -> ConfigBatchRequest.upsert(IntentionEntryEdits.withSource(
+                stored,
+                "db",
+                new SourceIntentionBuilder()
+                        .name("api")
+                        .permissions(List.of(path(regex)))
+                        .build()));
+
+        assertThat(server.rejection(ConfigMethods.APPLY, adding.apply("("))).startsWith("source \"api\"");
+        assertThat(server.call(ConfigMethods.APPLY, adding.apply("/"))).isTrue();
+        new WritesByName(writes)
+                .write(
+                        new IntentionBuilder()
+                                .sourceName("web")
+                                .destinationName("db")
+                                .description("new")
+                                .permissions(List.of(path("(")))
+                                .build(),
+                        Permissions.UNLIMITED)
+                .whenDone(_ -> {});
+        assertThat(Objects.requireNonNull(writes.stored("db")).sources())
+                .extracting(SourceIntention::description)
+                .containsExactlyInAnyOrder("new", "");
     }
 
     private void write(IntentionBuilder intention) {
