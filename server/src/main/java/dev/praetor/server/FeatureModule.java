@@ -26,6 +26,7 @@ record FeatureModule(boolean migrating) implements ServerModule {
             boolean needed = !gate.isUpgradeFinished();
             // The newest comes first, so that nothing changes while a server runs an earlier release.
             return gate.use(Feature.KEY_INDEXES)
+                    .then(_ -> gate.use(Feature.CHAIN_RULES))
                     .then(_ -> gate.use(Feature.CANARIES))
                     .then(_ -> gate.use(Feature.RECEIPT_RESULTS))
                     .then(_ -> gate.use(Feature.RECEIPTS))

@@ -72,6 +72,7 @@ final class NewCluster implements LeaderTask {
         features.use(Feature.RECEIPTS)
                 .then(_ -> features.use(Feature.RECEIPT_RESULTS))
                 .then(_ -> features.use(Feature.CANARIES))
+                .then(_ -> features.use(Feature.CHAIN_RULES))
                 .then(_ -> features.use(Feature.KEY_INDEXES))
                 .whenDone(outcome -> {
                     if (outcome instanceof Outcome.Failure<Void> && attemptsLeft > 1) {

@@ -34,7 +34,12 @@ class NewClusterTest {
             RunToCompletion executor = new RunToCompletion();
             FeatureGate gate = new FeatureGate(
                     raft.leadership().leaderId(),
-                    Set.of(Feature.RECEIPTS, Feature.RECEIPT_RESULTS, Feature.CANARIES, Feature.KEY_INDEXES),
+                    Set.of(
+                            Feature.RECEIPTS,
+                            Feature.RECEIPT_RESULTS,
+                            Feature.CANARIES,
+                            Feature.CHAIN_RULES,
+                            Feature.KEY_INDEXES),
                     raft,
                     _ -> Reply.of(Set.of()),
                     name -> name,
@@ -48,6 +53,7 @@ class NewClusterTest {
             assertThat(gate.isOpen(Feature.RECEIPTS)).isEqualTo(enabled);
             assertThat(gate.isOpen(Feature.RECEIPT_RESULTS)).isEqualTo(enabled);
             assertThat(gate.isOpen(Feature.CANARIES)).isEqualTo(enabled);
+            assertThat(gate.isOpen(Feature.CHAIN_RULES)).isEqualTo(enabled);
             assertThat(gate.isOpen(Feature.KEY_INDEXES)).isEqualTo(enabled);
         }
     }

@@ -1,9 +1,9 @@
 package dev.praetor.server;
 
-import dev.praetor.state.StateSnapshot;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.model.feature.Feature;
 import dev.praetor.server.snapshot.RestoreProposals;
+import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.feature.UsedFeatures;
 import dev.praetor.state.snapshot.RestoreSteps;

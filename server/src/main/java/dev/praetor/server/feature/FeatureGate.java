@@ -192,6 +192,7 @@ public final class FeatureGate extends ForwardingConsensus {
         return isOpen(Feature.RECEIPTS)
                 && isOpen(Feature.RECEIPT_RESULTS)
                 && isOpen(Feature.CANARIES)
+                && isOpen(Feature.CHAIN_RULES)
                 && isOpen(Feature.KEY_INDEXES);
     }
 
