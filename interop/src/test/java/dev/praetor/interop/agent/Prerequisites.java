@@ -25,6 +25,13 @@ public final class Prerequisites {
         assume(installed, name + " is not installed");
     }
 
+    /** Returns the value of an environment variable, such as {@code VAULT_BINARY}, or skips the test. */
+    public static String variable(String name) {
+        String value = System.getenv().getOrDefault(name, "");
+        assume(!value.isEmpty(), name + " is not set");
+        return value;
+    }
+
     /** Skips the test, even in CI, if the machine lacks something that CI cannot install, such as root privileges. */
     public static void assume(boolean available, String reason) {
         if (!available) {

@@ -54,9 +54,7 @@ final class IntegrationsTest {
 
     /** Returns a tool's executable, or skips the test. */
     static String binary(String tool) {
-        String variable = tool.toUpperCase(Locale.ROOT) + "_BINARY";
-        String binary = System.getenv().getOrDefault(variable, "");
-        Prerequisites.assume(!binary.isEmpty(), variable + " is not set");
+        String binary = Prerequisites.variable(tool.toUpperCase(Locale.ROOT) + "_BINARY");
         ExternalProgram.require("python3");
         return binary;
     }

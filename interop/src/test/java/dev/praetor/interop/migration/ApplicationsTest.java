@@ -70,9 +70,11 @@ final class ApplicationsTest {
 
     private static void startAndProbe(Applications applications, List<Machine> clients, Probes probes)
             throws IOException {
-        int primary = applications.startPatroni(clients.getFirst(), "primary");
-        int replica = applications.startPatroni(clients.getLast(), "replica");
-        List<Integer> vaults = applications.startVaults(clients);
+        List<String> agents =
+                clients.stream().map(client -> client.address("http")).toList();
+        int primary = applications.startPatroni(agents.getFirst(), "primary");
+        int replica = applications.startPatroni(agents.getLast(), "replica");
+        List<Integer> vaults = applications.startVaults(agents).ports();
         applications.startApi(clients.getLast());
         int upstream = applications.startCaller(clients.getFirst(), "web");
 

@@ -25,7 +25,7 @@ final class ServerPortRelay implements AutoCloseable {
             serf_wan = "%2$s"
             """.formatted(HIDDEN, ADVERTISED));
         listener = new ServerSocket(server.port("server"), 0, InetAddress.ofLiteral(ADVERTISED));
-        Thread.startVirtualThread(this::accept);
+        Relays.serve(listener, this::relay);
     }
 
     /** Sets an action that runs to completion before any bytes go to the server, on the connection's thread. */
@@ -33,39 +33,9 @@ final class ServerPortRelay implements AutoCloseable {
         beforeDelivery = action;
     }
 
-    private void accept() {
-        try {
-            while (true) {
-                Socket caller = listener.accept();
-                Thread.startVirtualThread(() -> relay(caller));
-            }
-        } catch (IOException closed) {
-            // The test has ended.
-        }
-    }
-
     private void relay(Socket caller) {
-        try (caller;
-                Socket server = new Socket(InetAddress.ofLiteral(HIDDEN), listener.getLocalPort())) {
-            Thread.startVirtualThread(() -> copy(server, caller, () -> {}));
-            copy(caller, server, () -> beforeDelivery.run());
-        } catch (IOException serverIsDown) {
-            // The caller sees its connection close.
-        }
-    }
-
-    private static void copy(Socket from, Socket to, Runnable beforeWrite) {
-        byte[] buffer = new byte[64 << 10];
-        try (to) {
-            to.setTcpNoDelay(true);
-            int length;
-            while ((length = from.getInputStream().read(buffer)) >= 0) {
-                beforeWrite.run();
-                to.getOutputStream().write(buffer, 0, length);
-            }
-        } catch (IOException disconnected) {
-            // Closing the other socket also ends the opposite direction.
-        }
+        Relays.relay(
+                caller, InetAddress.ofLiteral(HIDDEN), listener.getLocalPort(), () -> beforeDelivery.run(), () -> {});
     }
 
     @Override
