@@ -69,10 +69,12 @@ public final class KeyReads {
 
     /**
      * Returns whether the keys and tombstones under a prefix show all its changes after an index, even one below a floor.
-     * A key that is no newer than the index proves that there was no restore since.
+     * A key that is no newer than the index proves that there was no restore since, unless the restore came before the
+     * first use of {@code key-indexes}. If that one undid a write, the prefix's own index is lower.
      */
     public static boolean showsAllChangesAfter(StateReader state, Bytes prefix, @Unsigned long index) {
         if (!UsedFeatures.contains(state, Feature.KEY_INDEXES)
+                || KeyIndexes.own(state, Scope.LOCAL, prefix) < index
                 || ReapedPrefixes.index(state, Scope.LOCAL, prefix) > index) {
             return false;
         }
