@@ -7,11 +7,9 @@ import java.util.function.Function;
  *
  * @param settings its schedule as JSON, with any storage credentials; empty if it has none
  * @param disabled whether it sets {@code embedded = false}, so that the server inherits no schedule either
- * @param recipients its own recipients, which apply if the cluster's schedule has none
  * @param parser reads the settings of any server; throws {@link IllegalArgumentException} if they are invalid
  */
-public record BackupConfig(
-        String settings, boolean disabled, Recipients recipients, Function<String, BackupPlan> parser) {
+public record BackupConfig(String settings, boolean disabled, Function<String, BackupPlan> parser) {
 
     /** Omits the settings. */
     @Override

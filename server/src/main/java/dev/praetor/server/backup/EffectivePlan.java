@@ -41,9 +41,8 @@ final class EffectivePlan {
 
     /** @param schedule the block that applies, as JSON; empty for none */
     synchronized void configure(BackupConfig own, String schedule) {
-        boolean changed = !schedule.equals(settings) || !own.recipients().equals(config.recipients());
         config = own;
-        if (changed) {
+        if (!schedule.equals(settings)) {
             settings = schedule;
             plan = null;
             directoryProblem = "";
@@ -61,11 +60,7 @@ final class EffectivePlan {
     @GuardedBy("this")
     private BackupPlan parse(String json) {
         try {
-            BackupPlan shared = config.parser().apply(json);
-            // A new server's files do not change the cluster's schedule, but its operator expects encryption.
-            return shared.recipients().isEmpty()
-                    ? new BackupPlan(shared.interval(), shared.retain(), shared.destinations(), config.recipients())
-                    : shared;
+            return config.parser().apply(json);
         } catch (IllegalArgumentException invalid) {
             LOG.atError().addKeyValue("error", invalid.getMessage()).log("cannot use the cluster's snapshot schedule");
             return BackupPlan.NONE;

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Adding or changing a setting on any server stores that value.
- *   <li>The first file of a server only supplies settings that have never had a value.
+ *   <li>The first file of a server only supplies settings that have never had a value. The one exception to the
+ *       invariant is that its encrypted snapshot schedule replaces an unencrypted one, because plain text cannot be recalled.
  *   <li>Removing the stored value from the last file that has it falls back to another file's value. If there is none,
  *       the cluster stores the removal, and the default applies.
  *   <li>An unencrypted snapshot schedule replaces an encrypted one only when an edit removes the recipients from the
@@ -64,7 +65,11 @@ final class SettingsMerge {
             boolean edited = previous != null
                     && !Objects.equals(
                             previous.values().get(name), file.values().get(name));
-            if (proposal != null && (edited || (value == null && !removals.containsKey(name)))) {
+            boolean startsEncryption = previous == null
+                    && value != null
+                    && !EncryptedSchedule.matches(name, value)
+                    && EncryptedSchedule.matches(name, proposal);
+            if (proposal != null && (edited || startsEncryption || (value == null && !removals.containsKey(name)))) {
                 if (!EncryptedSchedule.matches(name, value)
                         || EncryptedSchedule.matches(name, proposal)
                         || removesLastRecipients(previous, files.values(), name)) {

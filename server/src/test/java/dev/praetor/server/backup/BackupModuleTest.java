@@ -12,7 +12,6 @@ import dev.praetor.protocol.BackupMethods;
 import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.LocalDestination;
-import dev.praetor.protocol.snapshot.Recipients;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.state.backup.BackupStateModule;
@@ -49,7 +48,7 @@ class BackupModuleTest {
 
     @Test
     void clusterWithoutAScheduleCanStillBeDowngraded() {
-        server.node.backups().configure(new BackupConfig("", false, Recipients.NONE, _ -> BackupPlan.NONE), "");
+        server.node.backups().configure(new BackupConfig("", false, _ -> BackupPlan.NONE), "");
         server.advance(Duration.ofMinutes(1));
 
         assertThat(reports()).isEmpty();
@@ -64,7 +63,7 @@ class BackupModuleTest {
                 .whenDone(_ -> {});
         assertThat(reports()).hasSize(1);
 
-        server.node.backups().configure(new BackupConfig("", false, Recipients.NONE, _ -> BackupPlan.NONE), "");
+        server.node.backups().configure(new BackupConfig("", false, _ -> BackupPlan.NONE), "");
 
         assertThat(reports()).isEmpty();
     }

@@ -3,7 +3,6 @@ package dev.praetor.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.praetor.protocol.snapshot.BackupConfig;
 import dev.praetor.protocol.snapshot.BackupPlan;
 import dev.praetor.protocol.snapshot.LocalDestination;
 import dev.praetor.protocol.snapshot.Recipients;
@@ -59,22 +58,6 @@ class EncryptedBackupsTest {
 
         assertThat(local.list())
                 .containsExactlyInAnyOrder("consul-1700000000000000000.snap", "consul-1800000000000000000.snap.age");
-    }
-
-    @Test
-    void serversOwnRecipientsApplyOnlyToAScheduleWithoutAny() {
-        Recipients own = new Recipients(List.of("age1wv0mxqfg9pr9jaaxtxlrmnpfr773gct7ez493wpmn90k6c7yvuuqvfrrt2"));
-        BackupConfig before =
-                new BackupConfig("", false, Recipients.NONE, json -> json.equals("plain") ? BackupPlan.NONE : PLAN);
-        BackupConfig after = new BackupConfig("own", false, own, before.parser());
-        EffectivePlan effective = new EffectivePlan(null, before);
-
-        effective.configure(before, "plain");
-        assertThat(effective.get().recipients()).isEqualTo(Recipients.NONE);
-        effective.configure(after, "plain");
-        assertThat(effective.get().recipients()).isEqualTo(own);
-        effective.configure(after, "encrypted");
-        assertThat(effective.get().recipients()).isEqualTo(RECIPIENTS);
     }
 
     /** The second key has a valid checksum, but is the point zero, whose shared secret everyone knows. */

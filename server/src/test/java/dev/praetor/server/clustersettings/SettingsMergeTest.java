@@ -177,6 +177,9 @@ class SettingsMergeTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         a=p1 b=p1 a=e1      | e1
+        a=p1 b=e1           | e1
+        a=e1 b=e2           | e1
+        a=p1 a=- b=e1       |
         a=e1 b=p1 b=p2      | e1
         a=e1 b=- !a b=p1    | e1
         a=e1 b=p1 b=e2      | e2

@@ -76,7 +76,7 @@ public final class ConfigLoader {
         for (Key<?> key : IgnoredKeys.INTERNAL.keys()) {
             effective.remove(key.name());
         }
-        SnapshotAgentConfig.removeIgnored(effective);
+        SnapshotAgentConfig.removeIgnored(effective, warnings);
         Settings rawSettings = new Settings(effective);
         DeprecatedKeys.warnAboutObsolete(rawSettings, warnings);
         UnimplementedSettings.warnAboutEnterprise(rawSettings, warnings);

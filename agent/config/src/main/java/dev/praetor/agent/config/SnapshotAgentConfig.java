@@ -79,9 +79,17 @@ public record SnapshotAgentConfig(
     }
 
     /** Agents ignore a block without {@code embedded}, and the other keys of a block that sets it to false. */
-    static void removeIgnored(Map<String, Object> tree) throws ConfigException {
+    static void removeIgnored(Map<String, Object> tree, List<String> warnings) throws ConfigException {
         Map<String, Object> block = Settings.mapOf(tree.get(KEY));
         if (block.keySet().stream().noneMatch(EMBEDDED::equalsIgnoreCase)) {
+            if (block.entrySet().stream()
+                    .anyMatch(field -> field.getKey().equalsIgnoreCase("snapshot")
+                            && field.getValue() instanceof Map<?, ?> snapshot
+                            && snapshot.containsKey(SnapshotKeys.RECIPIENTS.name()))) {
+                warnings.add(
+                        "snapshot_agent.snapshot.recipients does not encrypt the servers' snapshots, because the block"
+                                + " lacks embedded = true");
+            }
             tree.remove(KEY);
         } else if (!isEmbedded(block)) {
             tree.put(KEY, Map.of(EMBEDDED, false));
@@ -97,9 +105,9 @@ public record SnapshotAgentConfig(
         Function<String, BackupPlan> parser = json -> parse(json, environment);
         BackupPlan own = embeddedPlan(settings, environment);
         if (own.destinations().isEmpty()) {
-            return new BackupConfig("", settings.has(ServerKeys.SNAPSHOT_AGENT), Recipients.NONE, parser);
+            return new BackupConfig("", settings.has(ServerKeys.SNAPSHOT_AGENT), parser);
         }
-        return new BackupConfig(shared(settings), false, own.recipients(), parser);
+        return new BackupConfig(shared(settings), false, parser);
     }
 
     /** Returns the part of a server's block that the cluster stores. It excludes the ACL token. */

@@ -34,7 +34,7 @@ final class SnapshotAgentSource {
                                 : Map.of(field.getKey(), field.getValue()));
             }
         }
-        return merged.containsKey(recipients) ? merged : value;
+        return merged;
     }
 
     private static List<?> asList(Object value) {

@@ -173,7 +173,8 @@ class SnapshotAgentConfigTest {
                 + KEY + "\"] } }";
 
         assertThat(embedded(block).recipients().keys()).containsExactly(KEY);
-        assertThat(serverConfig(block).recipients().keys()).containsExactly(KEY);
+        assertThat(ConfigFixture.dev(block.replace("embedded = true,", "")).warnings())
+                .anyMatch(warning -> warning.contains("does not encrypt"));
     }
 
     @ParameterizedTest
@@ -183,13 +184,20 @@ class SnapshotAgentConfigTest {
                 "Snapshot { Recipients = [\"KEY\"] }",
                 "snapshot { recipients = \"KEY\" }\nsnapshot { retain = 1 }"
             })
-    void flagsNeverDropTheRecipientsOfAFile(String fields) throws IOException, ConfigException {
+    void flagsAndLaterFilesNeverDropTheRecipientsOfAFile(String fields) throws IOException, ConfigException {
         String file = "snapshot_agent { " + fields.replace("KEY", KEY) + " }";
         BackupPlan once =
                 load("a.hcl", file, Map.of("snapshot", Map.of("interval", "0"))).plan();
         BackupPlan added = load("a.hcl", file, Map.of("snapshot", Map.of("recipients", List.of(OTHER_KEY))))
                 .plan();
 
+        Path later = Files.writeString(directory.resolve("b.json"), "{\"snapshot_agent\": {\"snapshot\": []}}");
+        assertThat(SnapshotAgentConfig.load(
+                                List.of(directory.resolve("a.hcl").toString(), later.toString()), Map.of(), Map.of())
+                        .plan()
+                        .recipients()
+                        .keys())
+                .containsExactly(KEY);
         assertThat(once.recipients().keys()).containsExactly(KEY);
         assertThat(added.recipients().keys()).containsExactly(KEY, OTHER_KEY);
     }
