@@ -197,6 +197,14 @@ class AgentEndpointsTest {
     }
 
     @Test
+    void localHealthDistinguishesEmptyTagsFromOmittedOnes() {
+        put("agent/service/register", "{\"Name\":\"web\",\"Tags\":[],\"Check\":{\"TTL\":\"1h\"}}");
+        put("agent/service/register", "{\"Name\":\"db\",\"Check\":{\"TTL\":\"1h\"}}");
+        assertThat(get("agent/health/service/id/web").body()).contains("\"ServiceTags\":[]");
+        assertThat(get("agent/health/service/name/db").body()).contains("\"ServiceTags\":null");
+    }
+
+    @Test
     void syncsASidecarWithCentralConfigurationAndFollowsChanges() {
         put("config", "{\"Kind\":\"proxy-defaults\",\"Name\":\"global\",\"Mode\":\"transparent\"}");
         put("agent/service/register", "{\"Name\":\"web\",\"Port\":80,\"Connect\":{\"SidecarService\":{}}}");

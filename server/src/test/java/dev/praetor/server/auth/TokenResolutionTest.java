@@ -1,6 +1,7 @@
 package dev.praetor.server.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.praetor.model.acl.ACLLink;
 import dev.praetor.model.acl.ACLPolicy;
@@ -90,6 +91,16 @@ class TokenResolutionTest {
 
         acl.asRoot(AclMethods.ROLE_DELETE, "'RoleID': '" + role.id() + "'");
         assertLinks(token, List.of(), List.of());
+    }
+
+    @Test
+    void rejectsATakenRoleNameWithConsulsMessages() {
+        acl.asRoot(AclMethods.ROLE_SET, "'Role': {'Name': 'ops'}");
+        String id = acl.asRoot(AclMethods.ROLE_SET, "'Role': {'Name': 'dev'}").id();
+        assertThatThrownBy(() -> acl.asRoot(AclMethods.ROLE_SET, "'Role': {'Name': 'ops'}"))
+                .hasMessageEndingWith("Invalid Role: A Role with Name \"ops\" already exists");
+        assertThatThrownBy(() -> acl.asRoot(AclMethods.ROLE_SET, "'Role': {'Name': 'ops', 'ID': '" + id + "'}"))
+                .hasMessageEndingWith("Invalid Role: A role with name \"ops\" already exists");
     }
 
     @Test

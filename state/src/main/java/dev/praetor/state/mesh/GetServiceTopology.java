@@ -184,7 +184,7 @@ public record GetServiceTopology(String service, String gatewayKind, boolean def
         return decision.defaultAllow() ? ServiceTopology.DEFAULT_ALLOW : ServiceTopology.WILDCARD_INTENTION;
     }
 
-    /** Returns the instances and proxies of the services. A native instance is listed twice, as in Consul. */
+    /** Returns the instances and proxies of the services. Consul's agents would count a repeated one twice. */
     private static List<CheckServiceNode> instances(StateSnapshot snapshot, Set<String> names) {
         List<CheckServiceNode> instances = new ArrayList<>();
         for (String name : names) {
@@ -194,7 +194,7 @@ public record GetServiceTopology(String service, String gatewayKind, boolean def
                     .run(snapshot)
                     .value());
         }
-        return instances;
+        return instances.stream().distinct().toList();
     }
 
     private static Stream<String> servicesBehind(StateReader state, @Nullable ConfigEntry gateway) {

@@ -17,6 +17,7 @@ import dev.praetor.state.Machine;
 import dev.praetor.state.config.FindIntentions;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -46,6 +47,10 @@ class IntentionUpstreamsTest {
                         .isEqualTo(upstreams);
                 ServiceTopology topology = machine.query(new GetServiceTopology(service, "", defaultAllow));
                 assertThat(topology.upstreamSources()).containsOnlyKeys(upstreams);
+                assertThat(topology.upstreams())
+                        .extracting(instance ->
+                                Objects.requireNonNull(instance.service()).service())
+                        .isEqualTo(upstreams);
                 assertThat(topology.downstreamSources())
                         .containsOnlyKeys(SERVICES.stream()
                                 .filter(other -> allowed.test(other, service))

@@ -3,6 +3,8 @@ package dev.praetor.agent.http;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.NodeInfo;
+import dev.praetor.model.catalog.NodeInfoBuilder;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.wire.Codec;
@@ -54,6 +56,14 @@ public final class JsonLists {
             return service;
         }
         return NodeServiceBuilder.from(service).tags(List.of()).build();
+    }
+
+    /** Replaces the null lists that Consul's servers send for a node without services or checks. */
+    public static NodeInfo withEmptyLists(NodeInfo node) {
+        return NodeInfoBuilder.from(node)
+                .services(Objects.requireNonNullElse(node.services(), List.of()))
+                .checks(Objects.requireNonNullElse(node.checks(), List.of()))
+                .build();
     }
 
     /** Replaces the null lists of an instance with empty ones. */

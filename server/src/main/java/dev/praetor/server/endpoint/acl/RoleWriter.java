@@ -46,7 +46,9 @@ final class RoleWriter {
         }
         ACLRole sameName = tools.find(AclTables.ROLES, AclTables.ROLES_BY_NAME, role.name());
         if (sameName != null && !sameName.id().equals(role.id())) {
-            throw new RpcException("Invalid Role: A Role with Name " + GoQuote.quote(role.name()) + " already exists");
+            // Consul capitalizes the message only for a new role.
+            String subject = role.id().isEmpty() ? "A Role with Name " : "A role with name ";
+            throw new RpcException("Invalid Role: " + subject + GoQuote.quote(role.name()) + " already exists");
         }
         ACLRole written = ContentHash.with(ACLRoleBuilder.from(role)
                 .id(role.id().isEmpty() ? tools.newId() : role.id())

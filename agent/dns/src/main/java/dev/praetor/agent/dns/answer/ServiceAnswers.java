@@ -190,7 +190,7 @@ public final class ServiceAnswers {
             String address = serviceAddress == null ? Addresses.of(node, question.type()) : serviceAddress;
             NodeService service = instance.service();
             int port = service == null ? 0 : service.port();
-            if (!seen.add(node.node() + '\n' + address + '\n' + port)) {
+            if (!seen.add(node.node() + '\n' + Objects.toString(serviceAddress, "") + '\n' + port)) {
                 continue;
             }
             DnsName nodeName = RecordNames.node(

@@ -30,7 +30,6 @@ public record AgentCheck(
         long modifyIndex) {
 
     static AgentCheck of(HealthCheck check) {
-        List<String> tags = check.serviceTags();
         return new AgentCheckBuilder()
                 .node(check.node())
                 .checkId(check.checkId())
@@ -40,7 +39,7 @@ public record AgentCheck(
                 .output(check.output())
                 .serviceId(check.serviceId())
                 .serviceName(check.serviceName())
-                .serviceTags(tags == null || tags.isEmpty() ? null : tags)
+                .serviceTags(check.serviceTags())
                 .build();
     }
 }

@@ -52,7 +52,7 @@ record TopologySummary(
             @Nullable Map<String, String> sources,
             @Nullable Map<String, IntentionDecision> decisions,
             String datacenter) {
-        // Servers list a native instance twice.
+        // Older servers list a native instance twice.
         SortedMap<String, ServiceSummaryAccumulator> accumulators = ServiceSummaries.accumulate(
                 instances == null ? List.of() : instances.stream().distinct().toList());
         orEmpty(sources).forEach((name, source) -> {

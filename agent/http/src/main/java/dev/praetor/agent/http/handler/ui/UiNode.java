@@ -3,6 +3,7 @@ package dev.praetor.agent.http.handler.ui;
 import dev.praetor.agent.http.Api;
 import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.Handler;
+import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
@@ -45,7 +46,7 @@ record UiNode(Api api) implements Handler {
         return Response.json(
                         response.encodings(),
                         EncodingKey.NODE,
-                        out -> out.value(found.getFirst(), NodeInfoCodec.INSTANCE))
+                        out -> out.value(JsonLists.withEmptyLists(found.getFirst()), NodeInfoCodec.INSTANCE))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 }

@@ -48,7 +48,8 @@ record UiNodes(Api api) implements Handler {
                                                         response.value().importedDump()))
                                         .flatMap(List::stream)
                                         .toList(),
-                                NodeInfoCodec.INSTANCE))
+                                NodeInfoCodec.INSTANCE,
+                                JsonLists::withEmptyLists))
                 .with(QueryMetaHeaders.headers(response.value().meta()));
     }
 }
