@@ -19,6 +19,8 @@ INDEXES = ("CreateIndex", "ModifyIndex")
 IDENTITY = ("Key", "Node", "ID", "ServiceID", "CheckID", "AccessorID", "Kind", "Name", "SourceName", "DestinationName")
 # These results are shuffled, sorted by a random ID, or in no defined order.
 UNORDERED = re.compile(r"\.consul |arpa|passing|/(session|acl|query|internal|agent/health|catalog/services)")
+# Consul appends the upstreams of central configuration in random order.
+UNORDERED_FIELDS = {"Upstreams"}
 # Any other key is a name that the sequence chose.
 FIELD = re.compile("(?!Web$|Db$)[A-Z][A-Za-z]+")
 ABSENT = "(absent)"
@@ -36,7 +38,11 @@ def normalize(value, unordered):
     for key, item in value.items():
         if key in INDEXES or key.startswith(("consul-virtual", "AutoVirtualIPs", "ManualVirtualIPs")):
             continue
-        item = "*" if key in VOLATILE or (is_server and key.endswith("Meta")) else normalize(item, unordered)
+        item = (
+            "*"
+            if key in VOLATILE or (is_server and key.endswith("Meta"))
+            else normalize(item, unordered or key in UNORDERED_FIELDS)
+        )
         if item or not key.endswith("TaggedAddresses"):
             fields[key] = item
     return fields
