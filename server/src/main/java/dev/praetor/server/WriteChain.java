@@ -69,6 +69,7 @@ record WriteChain(
                 stamping,
                 links == null ? FeatureSource.NO_PEERS : new RpcFeatureSource(new PeerCalls(raft, links)),
                 new NodeNames(raft, tools.pools().lan(), settings),
+                settings.primary()::isPrimary,
                 clock,
                 tools.leaderExecutor());
         PhaseGate phase = new PhaseGate(features, relay != null);

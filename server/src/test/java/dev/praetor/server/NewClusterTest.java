@@ -43,6 +43,7 @@ class NewClusterTest {
                     raft,
                     _ -> Reply.of(Set.of()),
                     name -> name,
+                    () -> true,
                     cluster.clock,
                     executor);
             NewCluster task = new NewCluster(gate, new TaskSchedule(cluster.timers, executor), cluster.clock);

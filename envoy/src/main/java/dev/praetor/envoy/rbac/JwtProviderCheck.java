@@ -12,6 +12,7 @@ import dev.praetor.model.config.intention.JWTProviderConfigEntry;
 import dev.praetor.model.config.intention.RemoteJWKS;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Finds the settings of a JWT provider for which Envoy would reject a whole listener. */
@@ -31,22 +32,27 @@ public final class JwtProviderCheck {
      * @throws UnavailableException if no proxy could use the provider
      */
     public static void check(JWTProviderConfigEntry provider) {
+        forEachSetting(provider, (_, check) -> check.run());
+    }
+
+    /** Passes the value of each setting with its check, which may throw an {@link UnavailableException}. */
+    public static void forEachSetting(JWTProviderConfigEntry provider, BiConsumer<Object, Runnable> action) {
+        BiConsumer<String, String> header = (field, text) -> action.accept(text, () -> requireHeaderText(field, text));
         for (JWTLocation location : Lists.orEmpty(provider.locations())) {
             if (location.header() != null) {
-                requireHeaderText("Locations.Header.Name", location.header().name());
-                requireHeaderText(
-                        "Locations.Header.ValuePrefix", location.header().valuePrefix());
+                header.accept("Locations.Header.Name", location.header().name());
+                header.accept("Locations.Header.ValuePrefix", location.header().valuePrefix());
             }
         }
         if (provider.forwarding() != null) {
-            requireHeaderText("Forwarding.HeaderName", provider.forwarding().headerName());
+            header.accept("Forwarding.HeaderName", provider.forwarding().headerName());
         }
         RemoteJWKS remote = provider.jsonWebKeySet() == null
                 ? null
                 : provider.jsonWebKeySet().remote();
         if (remote != null) {
-            server(remote);
-            requireCa(remote);
+            action.accept(remote.uri(), () -> server(remote));
+            action.accept(trustedPem(remote), () -> requireCa(remote));
         }
     }
 
@@ -81,10 +87,14 @@ public final class JwtProviderCheck {
         }
     }
 
-    private static void requireCa(RemoteJWKS remote) {
+    private static String trustedPem(RemoteJWKS remote) {
         JWKSTLSCertificate tls =
                 remote.jwksCluster() == null ? null : remote.jwksCluster().tlsCertificates();
-        String pem = tls == null || tls.trustedCa() == null ? "" : inlinePem(tls.trustedCa());
+        return tls == null || tls.trustedCa() == null ? "" : inlinePem(tls.trustedCa());
+    }
+
+    private static void requireCa(RemoteJWKS remote) {
+        String pem = trustedPem(remote);
         if (usesTls(remote) && !pem.isEmpty() && !PEM.matcher(pem).find()) {
             throw UnavailableException.failed("invalid TrustedCA: expected PEM-encoded certificates");
         }

@@ -13,6 +13,7 @@ import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.modules.StateModules;
 import dev.praetor.state.table.Transaction;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A write may keep a stored setting that Envoy rejects, but may not add one. */
@@ -75,5 +76,60 @@ final class StoredMistakesTest {
                 .isEmpty();
         assertThat(error("jwt-provider", valid, spaced)).contains("percent-encode");
         assertThat(error("jwt-provider", spaced, spaced + ", 'Issuer': 'a'")).isEmpty();
+    }
+
+    @Test
+    void aStoredUriExcusesNoOtherMistake() {
+        String stored = "'JSONWebKeySet': {'Remote': {'URI': 'https://example.com/a b'}}";
+        String ca = ", 'JWKSCluster': {'TLSCertificates': {'TrustedCA': {'InlineString': 'x'}}}}}";
+
+        assertThat(error("jwt-provider", stored, stored.replace("a b", "c d"))).contains("percent-encode");
+        assertThat(error("jwt-provider", stored, stored.replace("}}", ca))).startsWith("invalid TrustedCA");
+    }
+
+    @Test
+    void aStoredPolicyExcusesNoOtherMistake() {
+        String stored = "'Meta': {'praetor-flap-window': 'x'}";
+
+        assertThat(error("service-defaults", stored, stored)).isEmpty();
+        assertThat(error("service-defaults", stored, stored.replace("}", ", 'praetor-protect-threshold': '2'}")))
+                .contains("praetor-protect-threshold");
+    }
+
+    @Test
+    void aCopyOfAStoredMistakeIsNew() {
+        String lua = "{'Name': 'builtin/lua'}";
+        String stored = list("EnvoyExtensions", 1, lua);
+        String route = "{'Match': {'HTTP': {'PathRegex': '('}}}";
+
+        assertThat(error("service-defaults", stored, stored)).isEmpty();
+        assertThat(error("service-defaults", stored, list("EnvoyExtensions", 2, lua)))
+                .startsWith("invalid EnvoyExtensions[1]");
+        assertThat(error("service-router", list("Routes", 1, route), list("Routes", 2, route)))
+                .startsWith("invalid Routes[1]");
+    }
+
+    @Test
+    void anEntryOverTheRegexLimitMayShrinkButNotGrow() {
+        String http = "{'HTTP': {'PathRegex': '" + "a{1000}".repeat(30) + "#'}}";
+        String route = "{'Match': " + http + "}";
+        String source = "{'Name': 's#', 'Permissions': [" + http + "]}";
+        String routes = list("Routes", 500, route);
+        String sources = list("Sources", 30, source);
+
+        assertThat(error("service-router", routes, list("Routes", 499, route))).isEmpty();
+        assertThat(error("service-router", routes, list("Routes", 501, route))).contains("Routes[500]", "the limit");
+        assertThat(error("service-intentions", sources, list("Sources", 29, source)))
+                .isEmpty();
+        assertThat(error("service-intentions", sources, list("Sources", 31, source)))
+                .contains("s30", "the limit");
+    }
+
+    /** Repeats a part, with its position in place of {@code #}. */
+    private static String list(String field, int count, String part) {
+        return "'" + field + "': "
+                + IntStream.range(0, count)
+                        .mapToObj(n -> part.replace("#", Integer.toString(n)))
+                        .toList();
     }
 }

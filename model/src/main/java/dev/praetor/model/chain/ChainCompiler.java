@@ -113,6 +113,7 @@ public final class ChainCompiler {
             if (!invalid.isOverLimit()) {
                 throw invalid;
             }
+            graph.requireHttpForRouting();
         }
         return new Summary(graph.protocol(), graph.routes());
     }

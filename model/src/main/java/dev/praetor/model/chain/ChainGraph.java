@@ -168,11 +168,15 @@ sealed class ChainGraph permits LegacyChainGraph {
         while (!steps.isEmpty()) {
             steps.pop().run();
         }
+        requireHttpForRouting();
+        return this;
+    }
+
+    void requireHttpForRouting() {
         if (routes() && !Protocols.isHttp(protocol)) {
             throw new ChainException("discovery chain " + GoQuote.quote(service) + " uses a protocol "
                     + GoQuote.quote(protocol) + " that does not permit advanced routing or splitting behavior");
         }
-        return this;
     }
 
     /** Schedules a step for each item, in order and ahead of the pending steps. */

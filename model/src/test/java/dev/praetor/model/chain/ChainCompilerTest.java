@@ -153,6 +153,9 @@ class ChainCompilerTest {
         EntryLookup entries = EntryLookup.of(List.of(HTTP, splitter, failoverToEverySubsetAndDatacenter(20_000, "s0")));
 
         assertThat(ChainCompiler.validate(entries, "web")).isEqualTo(new ChainCompiler.Summary("http", true));
+        EntryLookup tcp = EntryLookup.of(List.of(splitter, entries.resolver("web")));
+        assertThatThrownBy(() -> ChainCompiler.validate(tcp, "web"))
+                .hasMessageContaining("does not permit advanced routing");
         assertThat(EntryWarnings.of(splitter, entries, false))
                 .singleElement()
                 .asString()

@@ -25,6 +25,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -58,6 +59,7 @@ public final class FeatureGate extends ForwardingConsensus {
     private final Consensus raft;
     private final FeatureSource peers;
     private final UnaryOperator<String> nodeNames;
+    private final BooleanSupplier primary;
     private final Clock clock;
     private final Surveyor surveyor;
     private final SerialOperations exclusive;
@@ -67,6 +69,7 @@ public final class FeatureGate extends ForwardingConsensus {
      * @param supported the gated features that this server supports
      * @param raft the Raft node; all other code must propose commands and add servers through this gate
      * @param nodeNames resolves node IDs to names for messages
+     * @param primary whether this is the primary datacenter
      * @param executor runs one task at a time
      */
     public FeatureGate(
@@ -75,6 +78,7 @@ public final class FeatureGate extends ForwardingConsensus {
             Consensus raft,
             FeatureSource peers,
             UnaryOperator<String> nodeNames,
+            BooleanSupplier primary,
             Clock clock,
             Executor executor) {
         super(raft);
@@ -83,6 +87,7 @@ public final class FeatureGate extends ForwardingConsensus {
         this.raft = raft;
         this.peers = peers;
         this.nodeNames = nodeNames;
+        this.primary = primary;
         this.clock = clock;
         this.surveyor = new Surveyor(this::servers, this::fetch, clock, executor);
         this.exclusive = new SerialOperations(executor);
@@ -90,7 +95,7 @@ public final class FeatureGate extends ForwardingConsensus {
 
     @Override
     public Reply<Submission> apply(Command command, long expectedTerm) {
-        ChainRulesUse chainRules = ChainRulesUse.of(command, raft.snapshot());
+        ChainRulesUse chainRules = ChainRulesUse.of(command, raft.snapshot(), primary);
         if (!chainRules.error().isEmpty()) {
             return Reply.of(new Submission.NotAccepted(chainRules.error()));
         }

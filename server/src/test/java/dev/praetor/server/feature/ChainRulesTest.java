@@ -151,4 +151,21 @@ final class ChainRulesTest {
             assertThat(write(leader, HTTP)).isTrue();
         }
     }
+
+    private static ChainRulesUse trial(ConfigEntry entry, boolean primary) {
+        Command command = new Command(MessageType.CONFIG_ENTRY, ConfigBatchRequest.upsert(entry));
+        return ChainRulesUse.of(command, TestEntries.stateWith(TO_PEER, RESOLVER), () -> primary);
+    }
+
+    @Test
+    void aSecondaryProposesAnEntryThatOnlyTheOldRulesAccept() {
+        assertThat(trial(BACK, true).error()).contains("circular resolver redirect");
+        assertThat(trial(BACK, false)).isEqualTo(new ChainRulesUse(false, ""));
+    }
+
+    @Test
+    void theLogDecidesAWriteThatFailsBothTrials() {
+        assertThat(trial(entry("service-splitter", "db", "'Splits': [{'Weight': 100}]"), true))
+                .isEqualTo(new ChainRulesUse(false, ""));
+    }
 }

@@ -59,7 +59,9 @@ class FeatureGateTest {
         for (String id : List.of("a", "b", "c")) {
             Consensus raft = LocalConsensus.start(id, cluster, new StateMachine(), new CommitListeners(), executor);
             gates.put(
-                    id, new FeatureGate(id, Set.of(Widgets.FEATURE), raft, this::fetch, name -> name, clock, executor));
+                    id,
+                    new FeatureGate(
+                            id, Set.of(Widgets.FEATURE), raft, this::fetch, name -> name, () -> true, clock, executor));
             reported.put(id, Set.of("widgets"));
         }
         reported.put("d", Set.of());

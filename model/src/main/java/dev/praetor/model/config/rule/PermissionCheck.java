@@ -5,11 +5,14 @@ import static dev.praetor.base.Lists.orEmpty;
 import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.memory.Budget;
+import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.intention.IntentionHTTPHeaderPermission;
 import dev.praetor.model.config.intention.IntentionHTTPPermission;
 import dev.praetor.model.config.intention.IntentionPermission;
 import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
+import dev.praetor.model.config.intention.SourceIntention;
 import dev.praetor.model.filter.EnvoyRegexp;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +34,24 @@ public final class PermissionCheck {
 
     /** Returns the first error in an entry, or an empty string. */
     public static String error(ServiceIntentionsConfigEntry entry) {
+        return error(entry, null);
+    }
+
+    /** Returns the first error in the sources that are not stored, or an empty string. All count toward the limit. */
+    public static String error(ServiceIntentionsConfigEntry entry, @Nullable ConfigEntry stored) {
         PermissionCheck check = new PermissionCheck();
-        return orEmpty(entry.sources()).stream()
+        StoredParts<SourceIntention> kept = new StoredParts<>(
+                stored instanceof ServiceIntentionsConfigEntry old ? orEmpty(old.sources()) : List.of(),
+                source -> List.of(source.name(), source.peer(), orEmpty(source.permissions())));
+        List<SourceIntention> added = new ArrayList<>();
+        for (SourceIntention source : orEmpty(entry.sources())) {
+            if (kept.claim(source)) {
+                check.firstInvalid(source.name(), source.permissions());
+            } else {
+                added.add(source);
+            }
+        }
+        return added.stream()
                 .flatMap(source -> check.firstInvalid(source.name(), source.permissions()).stream())
                 .map(Invalid::message)
                 .findFirst()
