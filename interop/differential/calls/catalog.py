@@ -46,9 +46,11 @@ class CatalogCalls(Choices):
                 Weights={"Passing": 5, "Warning": self.pick(0, 2)},
                 TaggedAddresses={self.pick("wan", "lan"): {"Address": "127.9.0.2", "Port": 443}},
                 EnableTagOverride=not self.local,
-                Locality={"Region": "west", "Zone": "a"},
             ),
         }
+        if name == "db":
+            # Constant, because both programs store a new locality only along with another change.
+            fields["Locality"] = {"Region": "west", "Zone": "a"}
         if self.profile == "mesh":
             # Constant, because Consul copies changed tags to old checks when it rebuilds its tables.
             fields["Tags"] = ["v1"]
