@@ -274,7 +274,10 @@ final class Resolver {
                         .map(Optional::of);
             }
             return reads.servicesAt(address).then(response -> {
-                List<ServiceNode> found = Lists.orEmpty(response.value().serviceNodes());
+                // Consul's servers also return the instances that have it as a tagged address.
+                List<ServiceNode> found = Lists.orEmpty(response.value().serviceNodes()).stream()
+                        .filter(instance -> instance.serviceAddress().equals(address))
+                        .toList();
                 return found.isEmpty()
                         ? Reply.of(Optional.empty())
                         : uncached(question, () -> reverseAnswers.service(question, found.getFirst()))

@@ -13,6 +13,7 @@ import dev.praetor.model.catalog.NodeSelectors;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.NodeServices;
+import dev.praetor.model.catalog.ServiceNode;
 import dev.praetor.model.catalog.ServicePort;
 import dev.praetor.model.catalog.Weights;
 import dev.praetor.model.error.ErrorCode;
@@ -57,6 +58,9 @@ final class FixedCatalog implements Router {
 
     /** The number of nodes in all node lists so far. */
     final AtomicInteger listedNodes = new AtomicInteger();
+
+    /** The result of every search for a service address. */
+    volatile List<ServiceNode> addressMatches = List.of();
 
     private final ConcurrentMap<String, RpcResponse<IndexedCheckServiceNodes>> services = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, RpcResponse<IndexedNodeServices>> nodes = new ConcurrentHashMap<>();
@@ -197,7 +201,7 @@ final class FixedCatalog implements Router {
             return (RpcResponse<R>) cached(new IndexedNodes(entries, meta()));
         }
         if (method.equals(CatalogMethods.SERVICE_NODES)) {
-            return (RpcResponse<R>) cached(new IndexedServiceNodes(List.of(), meta()));
+            return (RpcResponse<R>) cached(new IndexedServiceNodes(addressMatches, meta()));
         }
         if (method.equals(CatalogMethods.LIST_DATACENTERS)) {
             return (RpcResponse<R>) new RpcResponse<>(List.of("dc1"), Encodings.NONE);

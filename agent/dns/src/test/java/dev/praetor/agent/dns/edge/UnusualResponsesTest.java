@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
+import dev.praetor.model.catalog.ServiceNodeBuilder;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -34,6 +36,27 @@ final class UnusualResponsesTest {
                     .hasSize(1);
             assertThat(dns.queryUdp("1.0.1.10.in-addr.arpa", Type.PTR).getSection(Section.ANSWER))
                     .hasSize(1);
+        }
+    }
+
+    @Test
+    void reverseLookupsSkipInstancesWithAnotherServiceAddress() throws Exception {
+        try (TestDns dns = TestDns.with("{}")) {
+            dns.catalog.addressMatches = List.of(
+                    new ServiceNodeBuilder()
+                            .serviceName("tagged")
+                            .serviceAddress("10.1.0.1")
+                            .build(),
+                    new ServiceNodeBuilder()
+                            .serviceName("db")
+                            .serviceAddress("10.1.0.2")
+                            .build());
+            assertThat(TestDns.answers(dns.queryUdp("2.0.1.10.in-addr.arpa", Type.PTR)))
+                    .singleElement()
+                    .asString()
+                    .contains("db.service.");
+            assertThat(dns.queryUdp("3.0.1.10.in-addr.arpa", Type.PTR).getRcode())
+                    .isEqualTo(Rcode.NXDOMAIN);
         }
     }
 
