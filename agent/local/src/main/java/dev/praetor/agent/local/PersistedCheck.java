@@ -12,15 +12,12 @@ import org.jspecify.annotations.Nullable;
 public record PersistedCheck(
         HealthCheck check, @Key("ChkType") @Nullable CheckType type, String token, String source) {
 
-    /**
-     * Maintenance mode has no type, because Consul drops a check whose type is present but empty. It has no token either:
-     * an operator's token must not stay on every drained machine, and the sync falls back to the service's or the agent's.
-     */
+    /** Maintenance mode has no type, because Consul drops a check whose type is present but empty. */
     static PersistedCheck of(LocalCheck local) {
         return new PersistedCheck(
                 local.check(),
                 local.isMaintenance() ? null : local.type(),
-                local.isMaintenance() ? "" : local.token(),
+                local.token(),
                 local.origin().persistedName());
     }
 

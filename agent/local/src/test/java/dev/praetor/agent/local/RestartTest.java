@@ -112,13 +112,11 @@ class RestartTest {
     }
 
     @Test
-    void maintenanceIsStoredWithoutItsTokenAndSurvivesAReload() throws Exception {
+    void maintenanceIsStoredAsInConsulAndSurvivesAReload() throws Exception {
         restart(List.of());
-        registrar.nodeMaintenance(true, "", "operator").await();
+        registrar.nodeMaintenance(true, "", "").await();
         Path file = directory.resolve("checks").resolve(PrivateFiles.nameOf("_node_maintenance"));
-        assertThat(Files.readString(file))
-                .contains("\"ChkType\":null", "\"remote\"")
-                .doesNotContain("operator");
+        assertThat(Files.readString(file)).contains("\"ChkType\":null", "\"remote\"");
         Files.writeString(file, Files.readString(file).replace("\"remote\"", "\"local\""));
         restart(List.of());
         registrar.reconfigure(List.of(), List.of()).await();
