@@ -50,6 +50,8 @@ def normalize(value, unordered):
 
 def sort_key(value):
     identity = [str(value.get(key)) for key in IDENTITY] if isinstance(value, dict) else []
+    if identity and isinstance(value.get("Service"), dict):
+        identity.append(str(value["Service"].get("ID")))  # pairs the instances of one node even if their checks differ
     return identity, json.dumps(value, sort_keys=True)
 
 
