@@ -73,14 +73,9 @@ public final class HeartbeatMethods {
     /** Marks a member of the LAN pool as left, and returns whether it exists. Like gossip, it needs no leader. */
     public static final Method<ForceLeaveRequest, Boolean> FORCE_LEAVE_IN_POOL = forceLeave(
             "Praetor.ForceLeaveInPool",
-            new Routing<>(
-                    Routing.Kind.THIS_SERVER,
+            Routing.local(
                     ForceLeaveRequest::datacenter,
-                    null,
-                    request -> request.writeRequest().token(),
-                    null,
-                    false,
-                    false));
+                    request -> request.writeRequest().token()));
 
     private HeartbeatMethods() {}
 

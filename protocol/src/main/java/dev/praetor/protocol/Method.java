@@ -29,8 +29,10 @@ public record Method<Q, R>(
         if (routing.token() == null && !permissions.rules().isEmpty()) {
             throw new IllegalArgumentException(name + " declares permissions, but its routing extracts no token");
         }
-        if (routing.kind() == Routing.Kind.LEADERLESS
-                && !permissions.rules().stream().allMatch(PermissionRule.Checked.class::isInstance)) {
+        if (routing.resolvesOwnToken()
+                && !permissions.rules().stream()
+                        .allMatch(rule -> rule instanceof PermissionRule.Checked<?>
+                                || rule instanceof PermissionRule.Filtered<?>)) {
             throw new IllegalArgumentException(
                     name + " resolves its own token, so it must check its permissions itself");
         }

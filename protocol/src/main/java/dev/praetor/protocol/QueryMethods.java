@@ -74,14 +74,17 @@ public final class QueryMethods {
             PreparedQueryExecuteRequestCodec.INSTANCE,
             PreparedQueryExplainResponseCodec.INSTANCE);
 
-    /** Executes a query, failing over to other datacenters if needed. */
+    /**
+     * Executes a query, failing over to other datacenters if needed. If the query has a token, the caller's need not
+     * even exist.
+     */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> EXECUTE = new Method<>(
             "PreparedQuery.Execute",
             Feature.BASELINE,
             PermissionRules.of(filter(NODE), filter(SERVICE)),
             RateClass.READ,
             MethodMetrics.NONE.withTimer("prepared-query.execute"),
-            Routing.read(),
+            Routing.<PreparedQueryExecuteRequest>read().resolvingOwnToken(),
             PreparedQueryExecuteRequestCodec.INSTANCE,
             PreparedQueryExecuteResponseCodec.INSTANCE);
 
@@ -92,7 +95,7 @@ public final class QueryMethods {
                     Feature.BASELINE,
                     PermissionRules.of(filter(NODE), filter(SERVICE)),
                     RateClass.READ,
-                    Routing.read(),
+                    Routing.<PreparedQueryExecuteRemoteRequest>read().resolvingOwnToken(),
                     PreparedQueryExecuteRemoteRequestCodec.INSTANCE,
                     PreparedQueryExecuteResponseCodec.INSTANCE);
 

@@ -20,14 +20,8 @@ public final class RestartMethods {
     /** Opens the window on the receiving server. */
     public static final Method<RestartNotice, Boolean> EXPECT = declare(
             "Praetor.ExpectRestart",
-            new Routing<>(
-                    Routing.Kind.THIS_SERVER,
-                    RestartNotice::datacenter,
-                    null,
-                    notice -> notice.writeRequest().token(),
-                    null,
-                    false,
-                    false));
+            Routing.local(
+                    RestartNotice::datacenter, notice -> notice.writeRequest().token()));
 
     private RestartMethods() {}
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     harm if it runs twice or late. Every read is repeatable
  * @param ticketed whether a write gets a ticket, so that its first agent can repeat it. Its endpoint must propose at most
  *     one command for the caller
+ * @param resolvesOwnToken whether the endpoint resolves the token itself, instead of receiving the caller's permissions
  */
 public record Routing<Q>(
         Kind kind,
@@ -28,14 +29,15 @@ public record Routing<Q>(
         @Nullable Function<? super Q, String> token,
         @Nullable PrimaryForwarding<Q> primary,
         boolean repeatable,
-        boolean ticketed) {
+        boolean ticketed,
+        boolean resolvesOwnToken) {
 
     private Routing(
             Kind kind,
             Function<? super Q, String> datacenter,
             @Nullable Function<? super Q, QueryOptions> options,
             @Nullable Function<? super Q, String> token) {
-        this(kind, datacenter, options, token, null, options != null, false);
+        this(kind, datacenter, options, token, null, options != null, false, false);
     }
 
     /** Which server may handle a request. */
@@ -43,11 +45,7 @@ public record Routing<Q>(
         /** The leader or, if the request allows stale data, any server that has ever seen a leader. */
         LEADER,
         /** The server that received the request, whether or not there is a leader. */
-        THIS_SERVER,
-        /**
-         * Like {@link #THIS_SERVER}, but the method resolves the token itself, so it can only declare checked rules.
-         */
-        LEADERLESS
+        THIS_SERVER
     }
 
     /** A write, which only the leader handles. */
@@ -102,14 +100,19 @@ public record Routing<Q>(
         return new Routing<>(Kind.THIS_SERVER, AddressedRead::datacenter, null, Routing::tokenOf);
     }
 
-    /** Like {@link #local}, but needs no token. */
+    /** Like {@link #local()}, with custom accessors for the datacenter and token. */
+    public static <Q> Routing<Q> local(Function<? super Q, String> datacenter, Function<? super Q, String> token) {
+        return new Routing<>(Kind.THIS_SERVER, datacenter, null, token);
+    }
+
+    /** Like {@link #local()}, but needs no token. */
     public static <Q> Routing<Q> open(Function<? super Q, String> datacenter) {
         return new Routing<>(Kind.THIS_SERVER, datacenter, null, null);
     }
 
     /** A request that must work on a server that has had no leader since it started. */
     public static <Q> Routing<Q> leaderless(Function<? super Q, String> datacenter, Function<? super Q, String> token) {
-        return new Routing<>(Kind.LEADERLESS, datacenter, null, token);
+        return Routing.<Q>local(datacenter, token).resolvingOwnToken();
     }
 
     private static String tokenOf(AddressedRead request) {
@@ -118,18 +121,23 @@ public record Routing<Q>(
 
     /** Returns a copy that extracts the token differently. */
     Routing<Q> withToken(Function<? super Q, String> otherToken) {
-        return new Routing<>(kind, datacenter, options, otherToken, primary, repeatable, ticketed);
+        return new Routing<>(kind, datacenter, options, otherToken, primary, repeatable, ticketed, resolvesOwnToken);
+    }
+
+    /** Returns a copy whose endpoint {@linkplain #resolvesOwnToken resolves the token itself}. */
+    Routing<Q> resolvingOwnToken() {
+        return new Routing<>(kind, datacenter, options, token, primary, repeatable, ticketed, true);
     }
 
     /** Returns a copy whose requests are {@link #repeatable}. */
     public Routing<Q> harmlessToRepeat() {
-        return new Routing<>(kind, datacenter, options, token, primary, true, ticketed);
+        return new Routing<>(kind, datacenter, options, token, primary, true, ticketed, resolvesOwnToken);
     }
 
     /** Like {@link #write()}, for a write that is {@link #ticketed}. */
     public static <Q extends AddressedWrite> Routing<Q> ticketedWrite() {
         Routing<Q> write = write();
-        return new Routing<>(write.kind, write.datacenter, null, write.token, null, false, true);
+        return new Routing<>(write.kind, write.datacenter, null, write.token, null, false, true, false);
     }
 
     /**
@@ -146,7 +154,8 @@ public record Routing<Q>(
                 token,
                 new PrimaryForwarding<>(condition, withDatacenter, false),
                 repeatable,
-                ticketed);
+                ticketed,
+                resolvesOwnToken);
     }
 
     /**
@@ -162,7 +171,8 @@ public record Routing<Q>(
                 token,
                 new PrimaryForwarding<>(condition, withDatacenter, true),
                 repeatable,
-                ticketed);
+                ticketed,
+                resolvesOwnToken);
     }
 
     /** Returns the query options of a read, or {@code null} for other requests. */

@@ -163,6 +163,7 @@ public final class ServerNode implements AutoCloseable {
                 watches,
                 new Proposals(consensus),
                 routing.tokens,
+                routing.guard,
                 routing.datacenters,
                 new PeerCalls(consensus, tools.links()),
                 routing.replication,

@@ -11,6 +11,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.TokenResolver;
 import dev.praetor.server.admission.StoreQuota;
 import dev.praetor.server.ca.MeshCa;
+import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.events.EventBroadcast;
 import dev.praetor.server.feature.FeatureGate;
@@ -29,6 +30,7 @@ import java.util.function.UnaryOperator;
  *
  * @param proposals writes client requests to the Raft log
  * @param tokens resolves a token other than the caller's
+ * @param guard runs a step of a method with a token's permissions, if the method chooses that token itself
  * @param datacenters sends RPCs to other datacenters
  * @param peers sends RPCs to the servers of this datacenter
  * @param replication the link to the primary datacenter
@@ -49,6 +51,7 @@ public record ServerContext(
         Watches watches,
         Proposals proposals,
         TokenResolver tokens,
+        GuardedCalls guard,
         DatacenterCalls datacenters,
         PeerCalls peers,
         Replication replication,

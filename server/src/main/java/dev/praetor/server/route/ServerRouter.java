@@ -113,7 +113,7 @@ public record ServerRouter(
 
     private <Q, R> Reply<RpcResponse<R>> callLocally(ServiceMethod<Q, R> service, Routing<Q> routing, Q request) {
         Function<? super Q, String> token = routing.token();
-        if (token == null || routing.kind() == Routing.Kind.LEADERLESS) {
+        if (token == null || routing.resolvesOwnToken()) {
             return guard.callWithoutToken(service, request);
         }
         QueryOptions options = routing.optionsOf(request);

@@ -13,7 +13,6 @@ import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.query.QueryFailoverTarget;
 import dev.praetor.model.query.ServiceQueryBuilder;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.protocol.auth.Permissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,16 +50,13 @@ public final class Failover {
      * @param local the local datacenter's empty response
      */
     Reply<PreparedQueryExecuteResponse> run(
-            PreparedQuery query,
-            PreparedQueryExecuteRequest request,
-            Permissions permissions,
-            PreparedQueryExecuteResponse local) {
+            PreparedQuery query, PreparedQueryExecuteRequest request, PreparedQueryExecuteResponse local) {
         List<QueryFailoverTarget> targets =
                 FailoverPlan.of(query.service().failover(), otherDatacenters.nearestFirst());
         AtomicReference<@Nullable RpcException> unqueried = new AtomicReference<>();
         return new StaggeredAttempts<>(
                         targets.size(),
-                        position -> executeIn(query, request, permissions, targets.get(position))
+                        position -> executeIn(query, request, targets.get(position))
                                 .otherwise(cause -> {
                                     unqueried.compareAndSet(null, report(query, targets.get(position), cause));
                                     return Reply.failed(cause);
@@ -102,10 +98,7 @@ public final class Failover {
     }
 
     private Reply<PreparedQueryExecuteResponse> executeIn(
-            PreparedQuery query,
-            PreparedQueryExecuteRequest request,
-            Permissions permissions,
-            QueryFailoverTarget target) {
+            PreparedQuery query, PreparedQueryExecuteRequest request, QueryFailoverTarget target) {
         PreparedQuery targetQuery = PreparedQueryBuilder.from(query)
                 .service(ServiceQueryBuilder.from(query.service())
                         .peer(target.peer())
@@ -115,7 +108,7 @@ public final class Failover {
             return otherDatacenters.execute(new PreparedQueryExecuteRemoteRequest(
                     target.datacenter(), targetQuery, request.limit(), request.connect(), request.options()));
         }
-        return search.run(targetQuery, request.connect(), permissions)
+        return search.run(targetQuery, request.connect(), request.options().token())
                 .map(response -> PreparedQueryExecuteResponseBuilder.from(response.value())
                         .nodes(order.shuffled(response.value().nodes(), request.limit()))
                         .build());

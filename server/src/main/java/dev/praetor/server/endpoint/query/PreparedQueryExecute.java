@@ -23,17 +23,17 @@ public record PreparedQueryExecute(
 
     @Override
     public Reply<RpcResponse<PreparedQueryExecuteResponse>> call(
-            PreparedQueryExecuteRequest request, Permissions permissions) {
-        Reply<Void> confirmed = consensus.mustConfirm(request.options()) ? consensus.readIndex() : Reply.done();
-        return confirmed.then(_ -> execute(request, permissions));
+            PreparedQueryExecuteRequest request, Permissions unused) {
+        return consensus.mustConfirm(request.options())
+                ? consensus.readIndex().then(_ -> execute(request))
+                : execute(request);
     }
 
-    private Reply<RpcResponse<PreparedQueryExecuteResponse>> execute(
-            PreparedQueryExecuteRequest request, Permissions permissions) {
+    private Reply<RpcResponse<PreparedQueryExecuteResponse>> execute(PreparedQueryExecuteRequest request) {
         StateSnapshot state = consensus.snapshot();
         PreparedQuery query =
                 resolver.resolve(state, request.queryIdOrName(), request.agent().segment());
-        return search.run(query, request.connect(), permissions).then(response -> {
+        return search.run(query, request.connect(), request.options().token()).then(response -> {
             PreparedQueryExecuteResponse found = response.value();
             String near = order.near(query, request, state);
             PreparedQueryExecuteResponse local = PreparedQueryExecuteResponseBuilder.from(found)
@@ -43,7 +43,7 @@ public record PreparedQueryExecute(
                 boolean randomOrder = near.isEmpty() && request.limit() <= 0;
                 return Reply.of(new RpcResponse<>(local, randomOrder ? response.encodings() : Encodings.NONE));
             }
-            return failover.run(query, request, permissions, local).map(Responses::unshared);
+            return failover.run(query, request, local).map(Responses::unshared);
         });
     }
 }

@@ -16,10 +16,14 @@ public record PreparedQueryExecuteRemote(Consensus consensus, QuerySearch search
 
     @Override
     public Reply<RpcResponse<PreparedQueryExecuteResponse>> call(
-            PreparedQueryExecuteRemoteRequest request, Permissions permissions) {
-        Reply<Void> confirmed = consensus.mustConfirm(request.options()) ? consensus.readIndex() : Reply.done();
-        return confirmed
-                .then(_ -> search.run(request.query(), request.connect(), permissions))
+            PreparedQueryExecuteRemoteRequest request, Permissions unused) {
+        return consensus.mustConfirm(request.options())
+                ? consensus.readIndex().then(_ -> execute(request))
+                : execute(request);
+    }
+
+    private Reply<RpcResponse<PreparedQueryExecuteResponse>> execute(PreparedQueryExecuteRemoteRequest request) {
+        return search.run(request.query(), request.connect(), request.options().token())
                 .map(found -> Responses.unshared(PreparedQueryExecuteResponseBuilder.from(found.value())
                         .nodes(order.shuffled(found.value().nodes(), request.limit()))
                         .build()));

@@ -22,7 +22,7 @@ public final class QueryModule implements ServerModule {
         Proposals proposals = context.proposals();
         String datacenter = context.datacenter();
         QueryResolver resolution = new QueryResolver();
-        QuerySearch search = new QuerySearch(watches, context.tokens(), datacenter);
+        QuerySearch search = new QuerySearch(watches, context.guard(), datacenter);
         QueryOrder order =
                 new QueryOrder(new DistanceSorter(consensus, datacenter), datacenter, ThreadLocalRandom::current);
         CatalogListDatacenters datacenters = new CatalogListDatacenters(context.pools(), datacenter);

@@ -10,7 +10,7 @@ import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.Permissions;
-import dev.praetor.protocol.auth.TokenResolver;
+import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.endpoint.AclFilters;
 import dev.praetor.server.watch.Read;
 import dev.praetor.server.watch.Watches;
@@ -24,31 +24,36 @@ public final class QuerySearch {
     private static final QueryOptions NON_BLOCKING = new QueryOptionsBuilder().build();
 
     private final Watches watches;
-    private final TokenResolver tokens;
+    private final GuardedCalls guard;
     private final String datacenter;
     private final PreparedQueryCache<QueryInstanceFilter> filters =
             new PreparedQueryCache<>(query -> QueryInstanceFilter.of(query.service()));
 
     /**
-     * @param tokens resolves the tokens stored in queries
+     * @param guard resolves a query's token, or else the caller's
      * @param datacenter the local datacenter
      */
-    public QuerySearch(Watches watches, TokenResolver tokens, String datacenter) {
+    public QuerySearch(Watches watches, GuardedCalls guard, String datacenter) {
         this.watches = watches;
-        this.tokens = tokens;
+        this.guard = guard;
         this.datacenter = datacenter;
     }
 
     /**
      * Returns the query's local or imported instances in no particular order, with encodings shared across executions.
+     * Throws like {@link GuardedCalls#call}. The router holds a stale read only if that exception reaches it directly.
      *
      * @param connect whether to return mesh endpoints regardless of the query's own setting
-     * @param caller the permissions to use unless the query has a token
+     * @param callerToken the token to use unless the query has its own
      */
-    Reply<RpcResponse<PreparedQueryExecuteResponse>> run(PreparedQuery query, boolean connect, Permissions caller) {
-        ServiceQuery service = query.service();
+    Reply<RpcResponse<PreparedQueryExecuteResponse>> run(PreparedQuery query, boolean connect, String callerToken) {
+        String token = query.token().isEmpty() ? callerToken : query.token();
+        return guard.call((_, permissions) -> read(query, connect, permissions), query, token);
+    }
 
-        Permissions permissions = query.token().isEmpty() ? caller : tokens.of(query.token());
+    private Reply<RpcResponse<PreparedQueryExecuteResponse>> read(
+            PreparedQuery query, boolean connect, Permissions permissions) {
+        ServiceQuery service = query.service();
         Read<List<CheckServiceNode>, List<CheckServiceNode>, PreparedQueryExecuteResponse> read = Read.listing(
                 TerminatingGateways.health(
                         Scope.ofPeer(service.peer()), service.service(), connect || service.connect()),

@@ -17,7 +17,6 @@ import dev.praetor.model.query.PreparedQueryExecuteResponseCodec;
 import dev.praetor.model.query.QueryFailoverOptions;
 import dev.praetor.model.query.ServiceQueryBuilder;
 import dev.praetor.protocol.RpcException;
-import dev.praetor.protocol.auth.Permissions;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,10 +59,7 @@ class FailoverTest {
         Failover failover =
                 new Failover(null, null, new Remotes(error, instances), new ManualTimers(new ManualClock()));
         Outcome<String> outcome = failover.run(
-                        query,
-                        PreparedQueryExecuteRequestCodec.ZERO,
-                        Permissions.UNLIMITED,
-                        PreparedQueryExecuteResponseCodec.ZERO)
+                        query, PreparedQueryExecuteRequestCodec.ZERO, PreparedQueryExecuteResponseCodec.ZERO)
                 .map(response -> response.nodes().size() + " instances")
                 .otherwise(cause -> Reply.of(cause.getMessage()))
                 .awaitOutcome();
