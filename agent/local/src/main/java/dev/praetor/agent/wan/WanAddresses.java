@@ -23,11 +23,19 @@ import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Translates addresses in other datacenters to WAN addresses ({@code translate_wan_addrs}). Pure. */
 public final class WanAddresses {
+
+    /**
+     * The tag under which {@link #forDns} stores the address to use if no tag fits the query type. It cannot replace a
+     * node's own address, which decides whether an SRV record names the node.
+     */
+    public static final String DNS_FALLBACK = "translated address for DNS";
 
     private WanAddresses() {}
 
@@ -97,11 +105,9 @@ public final class WanAddresses {
      * WAN addresses.
      */
     public static Node forDns(Node node) {
-        WanTags wan = ofNode(node.taggedAddresses(), node.address());
-        Map<String, String> tagged = new LinkedHashMap<>();
-        tagged.put(WanTags.LAN_4, wan.ipv4() == null ? wan.unversioned() : wan.ipv4());
-        tagged.put(WanTags.LAN_6, wan.ipv6() == null ? wan.unversioned() : wan.ipv6());
-        return NodeBuilder.from(node).taggedAddresses(tagged).build();
+        return NodeBuilder.from(node)
+                .taggedAddresses(dnsTags(ofNode(node.taggedAddresses(), node.address()), address -> address))
+                .build();
     }
 
     /** Translates a remote service instance for DNS. */
@@ -114,13 +120,20 @@ public final class WanAddresses {
 
     private static NodeService forDns(NodeService service) {
         WanTags wan = ofService(service.taggedAddresses(), service.address());
-        Map<String, ServiceAddress> tagged = new LinkedHashMap<>();
-        tagged.put(WanTags.LAN_4, new ServiceAddress(wan.ipv4() == null ? wan.unversioned() : wan.ipv4(), 0));
-        tagged.put(WanTags.LAN_6, new ServiceAddress(wan.ipv6() == null ? wan.unversioned() : wan.ipv6(), 0));
         return NodeServiceBuilder.from(service)
-                .taggedAddresses(tagged)
+                .taggedAddresses(dnsTags(wan, address -> new ServiceAddress(address, 0)))
                 .port(port(service.taggedAddresses(), service.port()))
                 .build();
+    }
+
+    private static <T> Map<String, T> dnsTags(WanTags wan, Function<String, T> entry) {
+        return Map.of(
+                WanTags.LAN_4,
+                entry.apply(Objects.toString(wan.ipv4(), "")),
+                WanTags.LAN_6,
+                entry.apply(Objects.toString(wan.ipv6(), "")),
+                DNS_FALLBACK,
+                entry.apply(wan.unversioned()));
     }
 
     private static Node node(Node node) {

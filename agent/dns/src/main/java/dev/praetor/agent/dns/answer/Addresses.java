@@ -1,11 +1,13 @@
 package dev.praetor.agent.dns.answer;
 
 import dev.praetor.agent.dns.message.RecordTypes;
+import dev.praetor.agent.wan.WanAddresses;
 import dev.praetor.model.catalog.CheckServiceNode;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.ServiceAddress;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +24,7 @@ final class Addresses {
     /** Returns a node's IP address or host name. */
     static String of(Node node, int type) {
         Map<String, String> tagged = node.taggedAddresses();
-        return tagged == null
-                ? node.address()
-                : preferred(type, tagged.get(LAN_IPV4), tagged.get(LAN_IPV6), node.address());
+        return tagged == null ? node.address() : preferred(type, tagged::get, node.address());
     }
 
     /**
@@ -38,9 +38,8 @@ final class Addresses {
             return null;
         }
         Map<String, ServiceAddress> tagged = service.taggedAddresses();
-        String address = tagged == null
-                ? service.address()
-                : preferred(type, address(tagged, LAN_IPV4), address(tagged, LAN_IPV6), service.address());
+        String address =
+                tagged == null ? service.address() : preferred(type, tag -> address(tagged, tag), service.address());
         String name = address.endsWith(".") ? address.substring(0, address.length() - 1) : address;
         return address.isEmpty() || name.equals(requested) ? null : address;
     }
@@ -50,12 +49,18 @@ final class Addresses {
         return address == null ? null : address.address();
     }
 
-    private static String preferred(int type, @Nullable String ipv4, @Nullable String ipv6, String untagged) {
+    private static String preferred(int type, Function<String, @Nullable String> tags, String untagged) {
+        String ipv4 = tags.apply(LAN_IPV4);
+        String ipv6 = tags.apply(LAN_IPV6);
         String tagged = switch (type) {
             case RecordTypes.A -> ipv4;
             case RecordTypes.AAAA -> ipv6;
             default -> ipv6 == null || ipv6.isEmpty() ? ipv4 : ipv6;
         };
-        return tagged == null || tagged.isEmpty() ? untagged : tagged;
+        if (tagged != null && !tagged.isEmpty()) {
+            return tagged;
+        }
+        String translated = tags.apply(WanAddresses.DNS_FALLBACK);
+        return translated == null || translated.isEmpty() ? untagged : translated;
     }
 }

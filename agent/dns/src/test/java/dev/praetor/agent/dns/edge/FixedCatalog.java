@@ -71,7 +71,6 @@ final class FixedCatalog implements Router {
 
     /** Adds an instance. An empty address means the node's address. */
     void add(String service, Node node, String address, int port, ServicePort... named) {
-        put(node);
         NodeService instance = new NodeServiceBuilder()
                 .id(service + "-" + port)
                 .service(service)
@@ -80,8 +79,13 @@ final class FixedCatalog implements Router {
                 .ports(named.length == 0 ? null : List.of(named))
                 .weights(new Weights(1, 1))
                 .build();
+        add(node, instance);
+    }
+
+    void add(Node node, NodeService instance) {
+        put(node);
         services.merge(
-                service,
+                instance.service(),
                 cached(new IndexedCheckServiceNodes(List.of(new CheckServiceNode(node, instance, List.of())), meta())),
                 (old, added) -> {
                     List<CheckServiceNode> both = new ArrayList<>(instances(old));
