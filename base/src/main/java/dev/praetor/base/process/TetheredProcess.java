@@ -1,5 +1,6 @@
 package dev.praetor.base.process;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -17,12 +18,15 @@ import java.util.Map;
  */
 public final class TetheredProcess {
 
-    /** The program replaces the shell, and so has its ID. It leads a process group only where {@code setsid} exists. */
+    /** The program need not lead a process group, for example where {@code setsid} does not exist. */
+    private static final String WATCHER = "trap '' HUP INT QUIT TERM; read -r _; kill -KILL -$id || kill -KILL $id";
+
+    /** The program replaces the shell, and so has its ID. */
     private static final String SCRIPT = """
         exec 3<&0 </dev/null
-        (trap '' HUP INT QUIT TERM; read -r _ <&3; kill -KILL -$$ || kill -KILL $$) >/dev/null 2>&1 &
+        (id=$$; %s) <&3 >/dev/null 2>&1 &
         exec "$@" 3<&-
-        """;
+        """.formatted(WATCHER);
 
     private TetheredProcess() {}
 
@@ -43,5 +47,17 @@ public final class TetheredProcess {
         builder.environment().clear();
         builder.environment().putAll(environment);
         return builder.start();
+    }
+
+    /**
+     * Gives a watcher to a program that is already running. Close the result as soon as the program has exited, because
+     * another process may then get its ID.
+     */
+    public static Closeable watch(long id) throws IOException {
+        Process watcher = new ProcessBuilder(Launcher.grouped(List.of("/bin/sh", "-c", "id=" + id + "; " + WATCHER)))
+                .redirectErrorStream(true)
+                .redirectOutput(Redirect.DISCARD)
+                .start();
+        return watcher::destroyForcibly;
     }
 }

@@ -8,6 +8,7 @@ import dev.praetor.interop.agent.TestAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,6 +152,34 @@ final class ChildProcessSignalsTest {
                 .isTrue();
         Files.createFile(work.resolve("go"));
         await().atMost(TIMEOUT).until(() -> Files.readString(output).contains("survived"));
+    }
+
+    /** {@code cat} exits only once Envoy has closed its output too. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-"})
+    void killingConnectEnvoyOrItsGroupEndsEnvoy(String group, @TempDir Path work) throws Exception {
+        Path envoy = Files.writeString(work.resolve("envoy"), """
+            #!/bin/sh
+            cat "$2" >/dev/null
+            # Waits for the shell that watches this process.
+            until pgrep -x -P $PPID sh >/dev/null; do [ -e "$0" ] || exit; sleep 0.1; done
+            echo started
+            kill -s KILL -- %s$PPID
+            while [ -e "$0" ]; do sleep 1; done
+            """.formatted(group));
+        Files.setPosixFilePermissions(envoy, PosixFilePermissions.fromString("rwx------"));
+        assertThat(agent.put("/v1/agent/service/register", """
+            {"Name": "web", "Port": 80, "Connect": {"SidecarService": {}}}
+            """).statusCode()).isEqualTo(200);
+        String pipeline =
+                "setsid \"$0\" connect envoy -sidecar-for=web -grpc-addr=127.0.0.1:1 -ignore-envoy-compatibility"
+                        + " -envoy-binary \"$1\" | cat";
+        Path output = work.resolve("output");
+
+        Process command = start(output, List.of("sh", "-c", pipeline, Executable.path(), envoy.toString()));
+
+        assertThat(command.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(Files.readString(output)).contains("started");
     }
 
     @Test

@@ -2,10 +2,12 @@ package dev.praetor.cli.command.connect.envoy;
 
 import dev.praetor.agent.start.ProcessSignal;
 import dev.praetor.base.process.Programs;
+import dev.praetor.base.process.TetheredProcess;
 import dev.praetor.cli.client.ClientException;
 import dev.praetor.cli.process.CommandProcess;
 import dev.praetor.cli.terminal.Terminal;
 import dev.praetor.model.connect.EnvoyVersions;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,7 +55,10 @@ record EnvoyProcess(String binary, Terminal terminal) {
         }
     }
 
-    /** Runs Envoy until it exits, forwarding signals to it, and returns its exit code. */
+    /**
+     * Runs Envoy until it exits, forwarding signals to it, and returns its exit code. A SIGKILL to this process ends Envoy
+     * too, whose ports a supervisor's next instance needs.
+     */
     int run(String bootstrap, List<String> arguments) throws ClientException {
         CompletableFuture<CommandProcess> started = new CompletableFuture<>();
         if (terminal.isProcess()) {
@@ -63,17 +68,19 @@ record EnvoyProcess(String binary, Terminal terminal) {
                 });
             }
         }
-        try (BootstrapPipe pipe = BootstrapPipe.create(terminal, bootstrap)) {
-            CommandProcess envoy = CommandProcess.start(
-                    terminal, commandLine(pipe.path(), arguments), false, Map.of(), new CommandProcess.Input.None());
+        try (BootstrapPipe pipe = BootstrapPipe.create(terminal, bootstrap);
+                CommandProcess envoy = CommandProcess.start(
+                        terminal,
+                        commandLine(pipe.path(), arguments),
+                        false,
+                        Map.of(),
+                        new CommandProcess.Input.None());
+                Closeable _ = TetheredProcess.watch(envoy.id())) {
             started.complete(envoy);
-            try {
-                return envoy.await();
-            } catch (InterruptedException e) {
-                envoy.kill();
-                Thread.currentThread().interrupt();
-                return 1;
-            }
+            return envoy.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return 1;
         } catch (IOException e) {
             throw new ClientException("Failed to run Envoy: " + e.getMessage());
         }
