@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -11,8 +12,6 @@ import java.util.List;
  * scrape, because scrapes are rare.
  */
 final class DeclaredFamilies {
-
-    private static final String RESOURCE = "declared-families.txt";
 
     private DeclaredFamilies() {}
 
@@ -34,10 +33,18 @@ final class DeclaredFamilies {
         }
     }
 
-    static List<Declared> all() {
-        try (InputStream in = DeclaredFamilies.class.getResourceAsStream(RESOURCE)) {
+    static List<Declared> of(boolean server) {
+        List<Declared> families = new ArrayList<>(read("declared-families.txt"));
+        if (server) {
+            families.addAll(read("declared-server-families.txt"));
+        }
+        return families;
+    }
+
+    private static List<Declared> read(String resource) {
+        try (InputStream in = DeclaredFamilies.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalStateException(RESOURCE + " is not packaged");
+                throw new IllegalStateException(resource + " is not packaged");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

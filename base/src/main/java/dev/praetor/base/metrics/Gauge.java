@@ -11,6 +11,7 @@ public final class Gauge {
     private volatile float complete = Float.NaN;
     private volatile float latest = Float.NaN;
     private volatile boolean held;
+    private volatile boolean unknown;
     private volatile boolean touched;
     private volatile long touchedMillis;
 
@@ -22,10 +23,22 @@ public final class Gauge {
     public void set(double value) {
         current = (float) value;
         latest = (float) value;
+        unknown = false;
         touched = true;
         if (sinks != null) {
             sinks.emit(id, value);
         }
+    }
+
+    /** Drops the value. Prometheus gets NaN, which triggers no alert, instead of a stale value or a declared zero. */
+    public void setUnknown() {
+        unknown = true;
+        current = Float.NaN;
+        latest = Float.NaN;
+    }
+
+    boolean isUnknown() {
+        return unknown;
     }
 
     /** Sets a value that does not expire until {@link #release}. Use it for a state that no collector refreshes. */

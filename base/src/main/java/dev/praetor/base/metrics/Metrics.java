@@ -52,6 +52,7 @@ public final class Metrics implements AutoCloseable {
     private volatile long startMillis;
     private volatile boolean hasComplete;
     private volatile boolean requested;
+    private volatile boolean server;
     private volatile Timers.@Nullable Timeout next;
 
     /**
@@ -287,6 +288,11 @@ public final class Metrics implements AutoCloseable {
         named.samples(sample);
     }
 
+    /** Adds the families that only servers declare to the Prometheus text. */
+    public void declareServerFamilies() {
+        server = true;
+    }
+
     /** Returns the Prometheus text, or {@code null} if its retention time is not positive. */
     public byte @Nullable [] prometheus() {
         return prometheus(_ -> false);
@@ -298,13 +304,16 @@ public final class Metrics implements AutoCloseable {
             return null;
         }
         collect();
-        PrometheusText text = new PrometheusText(names);
+        PrometheusText text = new PrometheusText(names, server);
         forEachRestricted(_ -> true, readable, (id, value) -> text.familyGauge(id, (float) value));
         synchronized (this) {
             long now = clock.wallMillis();
             gauges.forEach((id, gauge) -> {
                 gauge.expire(now, retentionMillis);
-                text.gauge(id, gauge.latest());
+                float latest = gauge.latest();
+                if (!Float.isNaN(latest) || gauge.isUnknown()) {
+                    text.gauge(id, latest);
+                }
             });
             forEachInFamilies((id, gauge) -> text.familyGauge(id, gauge.latest()));
             counters.forEach(text::counter);

@@ -25,9 +25,9 @@ final class PrometheusText {
     private final SortedMap<String, Family> families = new TreeMap<>();
 
     /** Begins with the declared families. */
-    PrometheusText(MetricNames names) {
+    PrometheusText(MetricNames names, boolean server) {
         this.names = names;
-        for (DeclaredFamilies.Declared declared : DeclaredFamilies.all()) {
+        for (DeclaredFamilies.Declared declared : DeclaredFamilies.of(server)) {
             String name = MetricNameSanitizer.prometheus(names.prefix() + "." + declared.name());
             String labels = declared.labels();
             String zero = declared.type().equals("summary")
@@ -51,7 +51,7 @@ final class PrometheusText {
      */
     void gauge(Id id, float value) {
         String fullName = names.fullName(id);
-        if (Float.isNaN(value) || !names.allows(fullName)) {
+        if (!names.allows(fullName)) {
             return;
         }
         line(fullName, id, "gauge", value);

@@ -51,6 +51,22 @@ final class PrometheusTest {
     }
 
     @Test
+    void unknownGaugeIsNeitherStaleNorZero() {
+        Metrics metrics = metrics("consul", "h");
+        metrics.declareServerFamilies();
+        Gauge expiry = metrics.gauge("mesh.active-root-ca.expiry");
+        expiry.set(5);
+
+        expiry.setUnknown();
+        timers.advance(Duration.ofMinutes(5));
+        assertThat(text(metrics))
+                .contains("\nconsul_mesh_active_root_ca_expiry NaN\n", "\nconsul_h_mesh_active_root_ca_expiry NaN\n");
+
+        expiry.set(4);
+        assertThat(text(metrics)).contains("\nconsul_mesh_active_root_ca_expiry 4\n");
+    }
+
+    @Test
     void countersAreCumulative() {
         Metrics metrics = metrics("consul", "");
         metrics.counter("client.rpc").increment();
@@ -80,6 +96,7 @@ final class PrometheusTest {
     @Test
     void exportsDeclaredGaugesWithAndWithoutHostname() {
         Metrics metrics = metrics("consul", "my-host.x");
+        metrics.declareServerFamilies();
         metrics.gauge("state.nodes", new Label("datacenter", "dc1")).set(3);
         metrics.gauge("autopilot.healthy").set(1);
         metrics.gauge("raft.peers").set(3);

@@ -34,9 +34,11 @@ final class MetricsPageTest {
         sources = new AgentSources();
         types = new EmittedMetrics(sources).types();
         undocumented = new TreeSet<>(types.keySet());
-        for (String line : lines("/dev/praetor/base/metrics/declared-families.txt")) {
-            String[] parts = line.split(" ", 3);
-            declared.put(parts[1].replaceAll("\\{.*", ""), parts[2]);
+        for (String file : List.of("declared-families.txt", "declared-server-families.txt")) {
+            for (String line : lines("/dev/praetor/base/metrics/" + file)) {
+                String[] parts = line.split(" ", 3);
+                declared.put(parts[1].replaceAll("\\{.*", ""), parts[2]);
+            }
         }
     }
 

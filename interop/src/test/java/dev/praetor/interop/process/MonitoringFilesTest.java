@@ -64,15 +64,20 @@ final class MonitoringFilesTest {
 
             await().untilAsserted(() ->
                     assertThat(exported(server)).containsAll(alerts).containsAll(dashboard));
+            assertThat(server.get("/v1/agent/metrics?format=prometheus").body())
+                    .as("the mesh is unused, so it has no CA")
+                    .contains("\nconsul_mesh_active_root_ca_expiry NaN\n");
         }
     }
 
     @Test
-    void theDnsOutageMetricExistsOnAClientAgent() throws IOException {
+    void clientAgentHasItsOwnMetricButNoZerosOfServers() throws IOException {
         try (TestAgent client =
                 TestAgent.launch(directory, List.of("-data-dir=" + directory.resolve("data"), TELEMETRY), Map.of())) {
             await().ignoreExceptions()
                     .untilAsserted(() -> assertThat(exported(client)).contains(CLIENT_METRIC));
+            assertThat(exported(client))
+                    .doesNotContain("consul_autopilot_healthy", "consul_mesh_active_root_ca_expiry");
         }
     }
 

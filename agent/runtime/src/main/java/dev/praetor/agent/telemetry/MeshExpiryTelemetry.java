@@ -1,5 +1,6 @@
 package dev.praetor.agent.telemetry;
 
+import dev.praetor.base.metrics.Gauge;
 import dev.praetor.base.metrics.Label;
 import dev.praetor.base.metrics.Metrics;
 import dev.praetor.server.ca.CaExpiry;
@@ -31,9 +32,14 @@ final class MeshExpiryTelemetry {
 
     void collect() {
         CaExpiry expiry = server.meshCa().expiry();
-        if (expiry != null) {
-            metrics.gauge("mesh.active-root-ca.expiry").set(secondsUntil(expiry.root()));
-            metrics.gauge("mesh.active-signing-ca.expiry").set(secondsUntil(expiry.signing()));
+        Gauge root = metrics.gauge("mesh.active-root-ca.expiry");
+        Gauge signing = metrics.gauge("mesh.active-signing-ca.expiry");
+        if (expiry == null) {
+            root.setUnknown();
+            signing.setUnknown();
+        } else {
+            root.set(secondsUntil(expiry.root()));
+            signing.set(secondsUntil(expiry.signing()));
         }
         metrics.gaugeFamily("praetor.mesh.ca_failing")
                 .replace(server.meshCa().error() == null ? Map.of() : Map.of(List.of(), 1.0));

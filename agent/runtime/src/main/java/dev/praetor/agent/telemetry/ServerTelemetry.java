@@ -75,6 +75,7 @@ public final class ServerTelemetry implements Runnable {
         activeSessionTtls = metrics.gauge("session_ttl.active");
         state = new StateTelemetry(metrics, datacenter);
         meshExpiry = new MeshExpiryTelemetry(metrics, server.context());
+        metrics.declareServerFamilies();
         metrics.collector(this);
     }
 
