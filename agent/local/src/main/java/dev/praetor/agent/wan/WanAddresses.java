@@ -106,7 +106,8 @@ public final class WanAddresses {
      */
     public static Node forDns(Node node) {
         return NodeBuilder.from(node)
-                .taggedAddresses(dnsTags(ofNode(node.taggedAddresses(), node.address()), address -> address))
+                .taggedAddresses(
+                        dnsTags(ofNode(node.taggedAddresses(), node.address()), node.address(), address -> address))
                 .build();
     }
 
@@ -121,17 +122,20 @@ public final class WanAddresses {
     private static NodeService forDns(NodeService service) {
         WanTags wan = ofService(service.taggedAddresses(), service.address());
         return NodeServiceBuilder.from(service)
-                .taggedAddresses(dnsTags(wan, address -> new ServiceAddress(address, 0)))
+                .taggedAddresses(dnsTags(wan, service.address(), address -> new ServiceAddress(address, 0)))
                 .port(port(service.taggedAddresses(), service.port()))
                 .build();
     }
 
-    private static <T> Map<String, T> dnsTags(WanTags wan, Function<String, T> entry) {
+    private static <T> Map<String, T> dnsTags(WanTags wan, String untranslated, Function<String, T> entry) {
+        // An agent derives wan_ipv4 from the private address. That must not hide the wan tag from SRV and ANY lookups,
+        // which prefer the IPv6 tag.
+        String withoutIpv6 = untranslated.equals(wan.ipv4()) ? wan.unversioned() : "";
         return Map.of(
                 WanTags.LAN_4,
                 entry.apply(Objects.toString(wan.ipv4(), "")),
                 WanTags.LAN_6,
-                entry.apply(Objects.toString(wan.ipv6(), "")),
+                entry.apply(Objects.toString(wan.ipv6(), withoutIpv6)),
                 DNS_FALLBACK,
                 entry.apply(wan.unversioned()));
     }
