@@ -75,8 +75,8 @@ public final class QueryMethods {
             PreparedQueryExplainResponseCodec.INSTANCE);
 
     /**
-     * Executes a query, failing over to other datacenters if needed. If the query has a token, the caller's need not
-     * even exist.
+     * Executes a query, failing over to other datacenters if needed. If the query has its own token, the caller's
+     * token is ignored.
      */
     public static final Method<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> EXECUTE = new Method<>(
             "PreparedQuery.Execute",

@@ -12,13 +12,13 @@ import java.util.Map;
  * Starts programs that cannot outlive this process, even if it gets SIGKILL. Needs a POSIX shell.
  *
  * <p>A killed process runs no shutdown hook, but the kernel closes its pipes. So each program has a <em>watcher</em>, a
- * shell that reads a pipe from this process and kills the program when the pipe closes. The watcher starts first, which
- * leaves no moment in which the program is unwatched. The JDK closes the pipe when the program exits, which ends the
- * watcher too.
+ * shell that reads a pipe from this process and kills the program when the pipe closes. {@link #start} runs the
+ * watcher first, which leaves no moment in which the program is unwatched. The JDK closes its pipe when the program
+ * exits, which ends the watcher too.
  */
 public final class TetheredProcess {
 
-    /** The program need not lead a process group, for example where {@code setsid} does not exist. */
+    /** Kills the program's process group, or only the program if it leads none. */
     private static final String WATCHER = "trap '' HUP INT QUIT TERM; read -r _; kill -KILL -$id || kill -KILL $id";
 
     /** The program replaces the shell, and so has its ID. */

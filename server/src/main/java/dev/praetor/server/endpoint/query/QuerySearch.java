@@ -41,7 +41,8 @@ public final class QuerySearch {
 
     /**
      * Returns the query's local or imported instances in no particular order, with encodings shared across executions.
-     * Throws like {@link GuardedCalls#call}. The router holds a stale read only if that exception reaches it directly.
+     * Throws like {@link GuardedCalls#call}. The router retries a stale read only if that exception is thrown, and not
+     * returned in a failed reply.
      *
      * @param connect whether to return mesh endpoints regardless of the query's own setting
      * @param callerToken the token to use unless the query has its own
