@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SyntaxTest {
@@ -255,7 +257,9 @@ final class SyntaxTest {
         }
     }
 
+    /** The soak's two million documents need three minutes of CPU time, on cores that other modules' tests share. */
     @Test
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
     void mutatedDocumentsGetAPositionAndNeverAQuotation() {
         Map<String, String> samples = new TreeMap<>(Map.of(
                 "a.yml", "%YAML 1.1\n---\nS: &S\n  - \"S\\n\"\n  - {S: !!str S, b: 'S'}\nb: *S\nc: |\n  S\n",
