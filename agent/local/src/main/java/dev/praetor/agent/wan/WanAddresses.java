@@ -23,19 +23,11 @@ import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Translates addresses in other datacenters to WAN addresses ({@code translate_wan_addrs}). Pure. */
 public final class WanAddresses {
-
-    /**
-     * The tag under which {@link #forDns} stores the address to use if no tag fits the query type. It cannot replace a
-     * node's own address, which decides whether an SRV record names the node.
-     */
-    public static final String DNS_FALLBACK = "translated address for DNS";
 
     private WanAddresses() {}
 
@@ -100,46 +92,6 @@ public final class WanAddresses {
                 instance.checks());
     }
 
-    /**
-     * Translates a remote node for DNS. DNS selects a LAN tagged address by query type, so those tags are set to the
-     * WAN addresses.
-     */
-    public static Node forDns(Node node) {
-        return NodeBuilder.from(node)
-                .taggedAddresses(
-                        dnsTags(ofNode(node.taggedAddresses(), node.address()), node.address(), address -> address))
-                .build();
-    }
-
-    /** Translates a remote service instance for DNS. */
-    public static CheckServiceNode forDns(CheckServiceNode instance) {
-        return new CheckServiceNode(
-                orNull(instance.node(), WanAddresses::forDns),
-                orNull(instance.service(), WanAddresses::forDns),
-                instance.checks());
-    }
-
-    private static NodeService forDns(NodeService service) {
-        WanTags wan = ofService(service.taggedAddresses(), service.address());
-        return NodeServiceBuilder.from(service)
-                .taggedAddresses(dnsTags(wan, service.address(), address -> new ServiceAddress(address, 0)))
-                .port(port(service.taggedAddresses(), service.port()))
-                .build();
-    }
-
-    private static <T> Map<String, T> dnsTags(WanTags wan, String untranslated, Function<String, T> entry) {
-        // An agent derives wan_ipv4 from the private address. That must not hide the wan tag from SRV and ANY lookups,
-        // which prefer the IPv6 tag.
-        String withoutIpv6 = untranslated.equals(wan.ipv4()) ? wan.unversioned() : "";
-        return Map.of(
-                WanTags.LAN_4,
-                entry.apply(Objects.toString(wan.ipv4(), "")),
-                WanTags.LAN_6,
-                entry.apply(Objects.toString(wan.ipv6(), withoutIpv6)),
-                DNS_FALLBACK,
-                entry.apply(wan.unversioned()));
-    }
-
     private static Node node(Node node) {
         return NodeBuilder.from(node)
                 .address(ofNode(node.taggedAddresses(), node.address()).preferred())
@@ -150,7 +102,7 @@ public final class WanAddresses {
         Map<String, ServiceAddress> tagged = service.taggedAddresses();
         return NodeServiceBuilder.from(service)
                 .address(ofService(tagged, service.address()).preferred())
-                .port(port(tagged, service.port()))
+                .port(WanTags.port(tagged, service.port()))
                 .build();
     }
 
@@ -159,25 +111,15 @@ public final class WanAddresses {
         return ServiceNodeBuilder.from(instance)
                 .address(ofNode(instance.taggedAddresses(), instance.address()).preferred())
                 .serviceAddress(ofService(tagged, instance.serviceAddress()).preferred())
-                .servicePort(port(tagged, instance.servicePort()))
+                .servicePort(WanTags.port(tagged, instance.servicePort()))
                 .build();
     }
 
     private static WanTags ofNode(@Nullable Map<String, String> tagged, String address) {
-        return WanTags.of(tag -> tagged == null ? null : tagged.get(tag), address);
+        return WanTags.of(WanTags.inNode(tagged), address);
     }
 
     private static WanTags ofService(@Nullable Map<String, ServiceAddress> tagged, String address) {
-        return WanTags.of(
-                tag -> {
-                    ServiceAddress found = tagged == null ? null : tagged.get(tag);
-                    return found == null ? null : found.address();
-                },
-                address);
-    }
-
-    private static int port(@Nullable Map<String, ServiceAddress> tagged, int port) {
-        ServiceAddress wan = tagged == null ? null : tagged.get(WanTags.WAN);
-        return wan == null || wan.port() == 0 ? port : wan.port();
+        return WanTags.of(WanTags.inService(tagged), address);
     }
 }

@@ -1,5 +1,7 @@
 package dev.praetor.agent.wan;
 
+import dev.praetor.model.catalog.ServiceAddress;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param ipv4 the IPv4 tagged address, or {@code null}
  * @param unversioned the address without an IP version tag
  */
-record WanTags(@Nullable String ipv6, @Nullable String ipv4, String unversioned) {
+public record WanTags(@Nullable String ipv6, @Nullable String ipv4, String unversioned) {
 
-    static final String LAN_4 = "lan_ipv4";
-    static final String LAN_6 = "lan_ipv6";
-    static final String WAN = "wan";
+    public static final String LAN_4 = "lan_ipv4";
+    public static final String LAN_6 = "lan_ipv6";
+    private static final String WAN = "wan";
 
     /**
      * Selects among tagged addresses.
@@ -23,12 +25,31 @@ record WanTags(@Nullable String ipv6, @Nullable String ipv4, String unversioned)
      * @param tagged returns the address for a tag, or {@code null}
      * @param address the untagged address
      */
-    static WanTags of(Function<String, @Nullable String> tagged, String address) {
+    public static WanTags of(Function<String, @Nullable String> tagged, String address) {
         String plain = tagged.apply(WAN);
         return new WanTags(
                 preferWan(tagged.apply("wan_ipv6"), tagged.apply(LAN_6)),
                 preferWan(tagged.apply("wan_ipv4"), tagged.apply(LAN_4)),
                 plain == null ? address : plain);
+    }
+
+    /** Returns a function that finds a node's address by its tag. */
+    public static Function<String, @Nullable String> inNode(@Nullable Map<String, String> tagged) {
+        return tag -> tagged == null ? null : tagged.get(tag);
+    }
+
+    /** Returns a function that finds a service's address by its tag. */
+    public static Function<String, @Nullable String> inService(@Nullable Map<String, ServiceAddress> tagged) {
+        return tag -> {
+            ServiceAddress found = tagged == null ? null : tagged.get(tag);
+            return found == null ? null : found.address();
+        };
+    }
+
+    /** Returns the port of a service's {@code wan} address, or else the untagged port. */
+    public static int port(@Nullable Map<String, ServiceAddress> tagged, int port) {
+        ServiceAddress wan = tagged == null ? null : tagged.get(WAN);
+        return wan == null || wan.port() == 0 ? port : wan.port();
     }
 
     /** A WAN tag wins even if it is empty, in which case there is no address. */
@@ -37,8 +58,8 @@ record WanTags(@Nullable String ipv6, @Nullable String ipv4, String unversioned)
         return chosen == null || chosen.isEmpty() ? null : chosen;
     }
 
-    /** Returns the address for HTTP API responses. */
-    String preferred() {
+    /** Returns the address to use if either IP version will do. */
+    public String preferred() {
         if (ipv6 != null) {
             return ipv6;
         }

@@ -46,7 +46,7 @@ public final class ApexAnswers {
             DnsName name =
                     RecordNames.node(node.node().toLowerCase(Locale.ROOT), node.datacenter(), domain.toLowerCase());
             section.add(ResourceRecord.pointer(domain, RecordTypes.NS, settings.nodeTtl(), name));
-            byte[] ip = Ip.parse(Addresses.of(node, RecordTypes.ANY));
+            byte[] ip = Ip.parse(Addresses.LAN.of(node, RecordTypes.ANY));
             if (ip != null) {
                 draft.additional().add(ResourceRecord.address(name, settings.nodeTtl(), ip));
             }

@@ -42,13 +42,14 @@ public final class NodeAnswers {
      *
      * @param node {@code null} if the node does not exist
      */
-    public Draft answer(DnsQuestion question, @Nullable Node node) throws UnwritableException {
+    public Draft answer(DnsQuestion question, Lookup.Node lookup, @Nullable Node node) throws UnwritableException {
         if (node == null) {
             return zone.nxdomain(question.name());
         }
         Draft draft = Draft.of(ResponseCodes.NO_ERROR);
         if (question.type() != RecordTypes.TXT) {
-            addAddress(draft, question, Addresses.of(node, question.type()));
+            addAddress(
+                    draft, question, Addresses.in(lookup.datacenter(), settings).of(node, question.type()));
         }
         boolean requested = question.type() == RecordTypes.TXT || question.type() == RecordTypes.ANY;
         Map<String, String> meta = node.meta();

@@ -57,8 +57,10 @@ public final class ServiceAnswers {
             List<CheckServiceNode> instances,
             RandomGenerator random)
             throws UnwritableException {
-        List<CheckServiceNode> selected = lookup.port().isEmpty() ? instances : onPort(lookup.port(), instances);
-        return answer(question, domain, settings.serviceTtls().of(lookup.name()), selected, random);
+        Addresses addresses = Addresses.in(lookup.datacenter(), settings);
+        List<CheckServiceNode> selected =
+                lookup.port().isEmpty() ? addresses.onDefaultPort(instances) : onPort(lookup.port(), instances);
+        return answer(question, domain, settings.serviceTtls().of(lookup.name()), selected, addresses, random);
     }
 
     /** Returns the instances that have a port with this name, with that port in place of the default one. */
@@ -88,7 +90,8 @@ public final class ServiceAnswers {
             DnsQuestion question, DnsName domain, PreparedQueryExecuteResponse found, RandomGenerator random)
             throws UnwritableException {
         List<CheckServiceNode> instances = found.nodes() == null ? List.of() : found.nodes();
-        return answer(question, domain, ttl(found), instances, random);
+        Addresses addresses = Addresses.in(found.datacenter(), settings);
+        return answer(question, domain, ttl(found), addresses.onDefaultPort(instances), addresses, random);
     }
 
     /**
@@ -119,35 +122,45 @@ public final class ServiceAnswers {
     }
 
     private Draft answer(
-            DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> found, RandomGenerator random)
+            DnsQuestion question,
+            DnsName domain,
+            int ttl,
+            List<CheckServiceNode> found,
+            Addresses addresses,
+            RandomGenerator random)
             throws UnwritableException {
         List<CheckServiceNode> instances = new ArrayList<>(found);
-        instances.removeIf(instance -> lacksAddress(instance, question));
+        instances.removeIf(instance -> lacksAddress(instance, addresses, question));
         if (instances.isEmpty()) {
             return zone.nxdomain(question.name());
         }
         return question.type() == RecordTypes.SRV
-                ? targets(question, domain, ttl, instances)
-                : addresses(question, ttl, instances, random);
+                ? targets(question, domain, ttl, instances, addresses)
+                : addressRecords(question, ttl, instances, addresses, random);
     }
 
     /**
      * Returns whether an instance has only the placeholder address of the servers' shared node. Version 0.4.0 accepted
      * such instances. They are omitted, because a client that dialed the placeholder would connect to itself.
      */
-    private static boolean lacksAddress(CheckServiceNode instance, DnsQuestion question) {
+    private static boolean lacksAddress(CheckServiceNode instance, Addresses addresses, DnsQuestion question) {
         return Agentless.isNode(Objects.requireNonNull(instance.node()).node())
-                && Agentless.ADDRESS.equals(addressOf(instance, question.type(), textOf(question.name())));
+                && Agentless.ADDRESS.equals(addressOf(instance, addresses, question.type(), textOf(question.name())));
     }
 
-    private Draft addresses(DnsQuestion question, int ttl, List<CheckServiceNode> instances, RandomGenerator random)
+    private Draft addressRecords(
+            DnsQuestion question,
+            int ttl,
+            List<CheckServiceNode> instances,
+            Addresses addresses,
+            RandomGenerator random)
             throws UnwritableException {
         Draft draft = Draft.inAnyOrder();
         Set<ByteBuffer> seen = new HashSet<>();
         List<String> hosts = new ArrayList<>();
         String requested = textOf(question.name());
         for (CheckServiceNode instance : instances) {
-            String address = addressOf(instance, question.type(), requested);
+            String address = addressOf(instance, addresses, question.type(), requested);
             byte[] ip = Ip.parse(address);
             if (ip == null) {
                 hosts.add(address);
@@ -179,15 +192,16 @@ public final class ServiceAnswers {
         };
     }
 
-    private Draft targets(DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> instances)
+    private Draft targets(
+            DnsQuestion question, DnsName domain, int ttl, List<CheckServiceNode> instances, Addresses addresses)
             throws UnwritableException {
         Draft draft = Draft.inAnyOrder();
         Set<String> seen = new HashSet<>();
         String requested = textOf(question.name());
         for (CheckServiceNode instance : instances) {
             Node node = Objects.requireNonNull(instance.node());
-            String serviceAddress = Addresses.serviceAddress(instance, question.type(), requested);
-            String address = serviceAddress == null ? Addresses.of(node, question.type()) : serviceAddress;
+            String serviceAddress = addresses.serviceAddress(instance, question.type(), requested);
+            String address = serviceAddress == null ? addresses.of(node, question.type()) : serviceAddress;
             NodeService service = instance.service();
             int port = service == null ? 0 : service.port();
             if (!seen.add(node.node() + '\n' + Objects.toString(serviceAddress, "") + '\n' + port)) {
@@ -230,9 +244,9 @@ public final class ServiceAnswers {
         }
     }
 
-    private static String addressOf(CheckServiceNode instance, int type, String requested) {
-        String serviceAddress = Addresses.serviceAddress(instance, type, requested);
-        return serviceAddress == null ? Addresses.of(Objects.requireNonNull(instance.node()), type) : serviceAddress;
+    private static String addressOf(CheckServiceNode instance, Addresses addresses, int type, String requested) {
+        String serviceAddress = addresses.serviceAddress(instance, type, requested);
+        return serviceAddress == null ? addresses.of(Objects.requireNonNull(instance.node()), type) : serviceAddress;
     }
 
     /** Returns the passing or warning weight. An out-of-range weight becomes 1. */

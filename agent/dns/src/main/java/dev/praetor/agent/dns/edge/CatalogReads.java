@@ -5,7 +5,6 @@ import dev.praetor.agent.cache.CacheRequest;
 import dev.praetor.agent.cache.Cached;
 import dev.praetor.agent.dns.DnsSettings;
 import dev.praetor.agent.dns.answer.Lookup;
-import dev.praetor.agent.wan.WanAddresses;
 import dev.praetor.base.Lists;
 import dev.praetor.base.metrics.Sample;
 import dev.praetor.base.reply.Reply;
@@ -14,12 +13,10 @@ import dev.praetor.model.catalog.IndexedCheckServiceNodes;
 import dev.praetor.model.catalog.IndexedNodeServices;
 import dev.praetor.model.catalog.IndexedNodes;
 import dev.praetor.model.catalog.IndexedServiceNodes;
-import dev.praetor.model.catalog.NodeServices;
 import dev.praetor.model.config.gateway.APIGatewayConfigEntry;
 import dev.praetor.model.mesh.ServiceVirtualIp;
 import dev.praetor.model.query.PreparedQueryExecuteRequest;
 import dev.praetor.model.query.PreparedQueryExecuteResponse;
-import dev.praetor.model.query.PreparedQueryExecuteResponseBuilder;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.HealthFilter;
@@ -44,7 +41,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Catalog queries for DNS. Responses come from the agent cache, or from any server within the staleness limit
@@ -115,14 +111,7 @@ final class CatalogReads {
                                 .build(),
                         IndexedCheckServiceNodes::meta)
                 .map(response ->
-                        lookup.gatewayKind().equals(APIGatewayConfigEntry.KIND) ? onlyApiGateways(response) : response)
-                .map(response -> usesLanAddresses(lookup.datacenter())
-                        ? response
-                        : new RpcResponse<>(
-                                new IndexedCheckServiceNodes(
-                                        withWanAddresses(response.value().nodes()),
-                                        response.value().meta()),
-                                Encodings.NONE));
+                        lookup.gatewayKind().equals(APIGatewayConfigEntry.KIND) ? onlyApiGateways(response) : response);
     }
 
     /** Consul's servers and older ones ignore the kind, and return ingress gateways. */
@@ -136,36 +125,14 @@ final class CatalogReads {
                 new IndexedCheckServiceNodes(gateways, response.value().meta()), Encodings.NONE);
     }
 
-    /** Whether addresses in this datacenter are used without WAN address translation. */
-    private boolean usesLanAddresses(String datacenter) {
-        return !settings.wanAddresses() || datacenter.isEmpty() || datacenter.equals(settings.datacenter());
-    }
-
-    private static @Nullable List<CheckServiceNode> withWanAddresses(@Nullable List<CheckServiceNode> nodes) {
-        return nodes == null ? null : nodes.stream().map(WanAddresses::forDns).toList();
-    }
-
     /** Looks up a node by name or ID. */
     Reply<RpcResponse<IndexedNodeServices>> node(Lookup.Node lookup) {
         return read(
-                        lookup.datacenter(),
-                        CatalogMethods.NODE_SERVICES,
-                        queryOptions -> new NodeSpecificRequest(
-                                lookup.datacenter(), lookup.nameOrId(), lookup.peer(), false, queryOptions),
-                        IndexedNodeServices::meta)
-                .map(response -> usesLanAddresses(lookup.datacenter()) ? response : withWanAddresses(response));
-    }
-
-    private static RpcResponse<IndexedNodeServices> withWanAddresses(RpcResponse<IndexedNodeServices> response) {
-        NodeServices found = response.value().nodeServices();
-        if (found == null || found.node() == null) {
-            return response;
-        }
-        return new RpcResponse<>(
-                new IndexedNodeServices(
-                        new NodeServices(WanAddresses.forDns(found.node()), found.services()),
-                        response.value().meta()),
-                Encodings.NONE);
+                lookup.datacenter(),
+                CatalogMethods.NODE_SERVICES,
+                queryOptions -> new NodeSpecificRequest(
+                        lookup.datacenter(), lookup.nameOrId(), lookup.peer(), false, queryOptions),
+                IndexedNodeServices::meta);
     }
 
     /**
@@ -183,7 +150,7 @@ final class CatalogReads {
                 new QuerySource(settings.datacenter(), "", nodeName, "", false, ""),
                 queryOptions);
         QueryOptions options = options();
-        Reply<RpcResponse<PreparedQueryExecuteResponse>> reply = slots.execute(
+        return slots.execute(
                 lookup,
                 () -> options.useCache()
                         ? cache.read(
@@ -196,13 +163,6 @@ final class CatalogReads {
                                         options)
                                 .map(Cached::response)
                         : fetch(QueryMethods.EXECUTE, request, PreparedQueryExecuteResponse::meta));
-        return reply.map(answer -> usesLanAddresses(answer.value().datacenter())
-                ? answer
-                : new RpcResponse<>(
-                        PreparedQueryExecuteResponseBuilder.from(answer.value())
-                                .nodes(withWanAddresses(answer.value().nodes()))
-                                .build(),
-                        Encodings.NONE));
     }
 
     /** Returns a service's virtual IP, or an empty string if it has none or some servers lack virtual IPs. */

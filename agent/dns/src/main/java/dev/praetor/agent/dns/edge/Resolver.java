@@ -230,7 +230,7 @@ final class Resolver {
             if (node == null) {
                 return uncached(question, () -> zone.nxdomain(question.name()));
             }
-            return cached(question, response.encodings(), () -> nodes.answer(question, node));
+            return cached(question, response.encodings(), () -> nodes.answer(question, lookup, node));
         });
     }
 
@@ -367,7 +367,7 @@ final class Resolver {
                 reads.node(lookup).then(response -> {
                     NodeServices found = response.value().nodeServices();
                     Node node = found == null ? null : found.node();
-                    return aliases.resolve(question, () -> nodes.answer(question, node), depth);
+                    return aliases.resolve(question, () -> nodes.answer(question, lookup, node), depth);
                 });
             case Lookup.Prepared lookup -> execute(question, name.suffix(domain), lookup, "", depth);
             case Lookup.Address lookup -> Reply.of(nodes.answer(question, name.suffix(domain), lookup.bytes()));

@@ -6,11 +6,14 @@ import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.ServiceAddress;
+import dev.praetor.model.catalog.ServicePort;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
@@ -67,6 +70,34 @@ final class WanAddressesTest {
                             .isEqualTo(preferred);
                 }
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # translates | name                                 | address   | port
+        true         | api.service.dc1.consul               | 192.0.2.1 | 8443
+        true         | api.service.admin.port.dc1.dc.consul | 192.0.2.1 | 9090
+        false        | api.service.dc1.consul               | 10.0.0.1  | 80
+        """)
+    void usesTheWanPortUnlessTheQueryNamesOne(boolean translates, String name, String address, int port)
+            throws Exception {
+        try (TestDns dns = TestDns.with("{\"datacenter\": \"dc2\", \"translate_wan_addrs\": " + translates + "}")) {
+            dns.catalog.add(
+                    dns.catalog.node("n1", "10.0.0.1"),
+                    new NodeServiceBuilder()
+                            .service("api")
+                            .port(80)
+                            .ports(List.of(new ServicePort("http", 80, true), new ServicePort("admin", 9090, false)))
+                            .taggedAddresses(Map.of("wan", new ServiceAddress("192.0.2.1", 8443)))
+                            .build());
+
+            Message response = dns.queryUdp(name, Type.SRV);
+
+            assertThat(address(response, Section.ADDITIONAL)).isEqualTo(address);
+            assertThat(response.getSection(Section.ANSWER))
+                    .extracting(record -> ((SRVRecord) record).getPort())
+                    .containsExactly(port);
         }
     }
 

@@ -56,8 +56,8 @@ record EnvoyProcess(String binary, Terminal terminal) {
     }
 
     /**
-     * Runs Envoy until it exits, forwarding signals to it, and returns its exit code. A SIGKILL to this process ends Envoy
-     * too, whose ports a supervisor's next instance needs.
+     * Runs Envoy until it exits, forwarding signals to it, and returns its exit code. If this process is killed, Envoy
+     * is killed too, so that a supervisor can start another on the same ports.
      */
     int run(String bootstrap, List<String> arguments) throws ClientException {
         CompletableFuture<CommandProcess> started = new CompletableFuture<>();
