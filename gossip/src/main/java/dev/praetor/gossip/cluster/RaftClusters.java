@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
  * Detects servers of different Raft clusters in one LAN pool. Such servers look like one cluster but hold different
  * data. Pure.
  *
- * <p>Each server gossips its cluster's ID in a tag. A server without the tag has not joined a cluster yet, or runs an
- * older release, and never counts as a conflict.
+ * <p>Each server gossips its cluster's ID in a tag. A server without the tag never counts as a conflict. It may still
+ * have data: the tag is missing not only before a server joins a cluster, but also just after each start and in older
+ * releases.
  */
 public final class RaftClusters {
 

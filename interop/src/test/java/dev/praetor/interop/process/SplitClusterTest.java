@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +30,7 @@ final class SplitClusterTest {
 
     private static final String HEADER = "X-Praetor-Raft-Clusters";
     private static final String HEALTH = "/v1/operator/autopilot/health";
+    private static final String PEERS = "/v1/operator/raft/configuration";
 
     @TempDir
     private Path directory;
@@ -96,6 +98,37 @@ final class SplitClusterTest {
                 }
                 command(survivor, "snapshot", "restore", "s2.snap");
                 assertThat(survivor.get("/v1/kv/owner?raw").body()).isEqualTo("s2");
+            }
+        }
+    }
+
+    /**
+     * A server that has just started gossips no cluster ID. To make that moment last, an empty server gossips the node ID
+     * and RPC address of a server that has data.
+     */
+    @Test
+    void theLeaderDoesNotAddAServerWhoseGossipLacksItsClusterId() throws IOException {
+        try (TestAgent leader = server(1, "-bootstrap");
+                TestAgent other = server(2, "-bootstrap")) {
+            String id = Files.readString(directory.resolve("s2/node-id")).strip();
+            List<String> flags = List.of(
+                    "-server",
+                    "-node=s2",
+                    "-node-id=" + id,
+                    "-data-dir=" + directory.resolve("empty"),
+                    "-server-port=" + ports.get(3),
+                    "-bind=127.0.0.2",
+                    "-serf-lan-bind=127.0.0.1",
+                    "-advertise=127.0.0.1",
+                    "-serf-wan-port=-1",
+                    "-retry-join=127.0.0.1:" + ports.get(1));
+            try (TestAgent _ = TestAgent.launch(directory, flags, Map.of())) {
+                await().untilAsserted(() -> assertThat(
+                                leader.log() + leader.get(PEERS).body())
+                        .containsAnyOf("it belongs to a different Raft cluster", "\"ID\":\"" + id));
+
+                assertThat(leader.get(PEERS).body()).contains("\"s1\"").doesNotContain(id);
+                assertThat(other.get(PEERS).body()).contains(id);
             }
         }
     }

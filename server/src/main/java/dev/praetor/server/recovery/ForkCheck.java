@@ -95,7 +95,7 @@ final class ForkCheck {
         return fork == null ? "" : fork.rejectedLeader();
     }
 
-    static boolean leadsAlone(String id, RaftPosition position) {
+    private static boolean leadsAlone(String id, RaftPosition position) {
         return position.leader().equals(id)
                 && position.voters().equals(List.of(id))
                 && position.oldVoters().isEmpty();

@@ -140,7 +140,7 @@ public final class RecoveryModule implements ServerModule {
             Witnesses witnesses = new Witnesses(context.pools().lan(), context.datacenter());
             GenerationWatch watch = new GenerationWatch(
                     context.settings().nodeId(), raft, servers, addresses, witnesses, context.timers());
-            raft.forks().beforeAdding(new ForkAdmission(context.settings().nodeId(), servers)::admit);
+            raft.forks().beforeAdding(new PeerAdmission(context.settings().nodeId(), servers)::admit);
             context.pools().lanEvents().add(watch);
             registry.onStart(watch::start);
             registry.beforeRaftStops(watch::close);

@@ -59,7 +59,7 @@
  * <p>Each side has a defense. A real leader has every committed entry, so {@link ForkGuard} rejects a leader whose
  * requests contradict one. It cannot see a contradiction in a snapshot that is simply ahead. So before a sole voter
  * adds a server that has data, it checks that this server's log ends before it became the sole voter ({@code
- * ForkAdmission} in the server module).
+ * PeerAdmission} in the server module).
  *
  * <p>Both sides then keep their data, and {@code doctor} fails ({@code ForkCheck}). Letting a majority win would not
  * work: each side can be a majority of its own voters, and only an operator knows which writes matter. The operator
