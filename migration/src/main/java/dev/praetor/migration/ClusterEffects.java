@@ -89,7 +89,7 @@ final class ClusterEffects implements Effects {
                 new RaftServer(context.settings().nodeId(), context.settings().serverAddress());
         this.raft = new ConsulRaftClient(dialer, self);
         this.peers = new PeerRedirect(
-                router, context.datacenter(), context.settings().nodeName());
+                router, context.datacenter(), context.settings().nodeName(), membership::names);
         this.log = new ClusterLogEffects(
                 context,
                 receiver,

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +73,7 @@ public final class PeerRedirect {
     private final Router router;
     private final String datacenter;
     private final String self;
+    private final Supplier<List<String>> consulServers;
     private final Duration pollInterval;
     private final AtomicReference<@Nullable Redirect> current = new AtomicReference<>();
 
@@ -97,15 +99,24 @@ public final class PeerRedirect {
         }
     }
 
-    /** @param self this server's node name */
-    public PeerRedirect(Router router, String datacenter, String self) {
-        this(router, datacenter, self, Duration.ofMillis(200));
+    /**
+     * @param self this server's node name
+     * @param consulServers returns the node names of Consul's servers
+     */
+    public PeerRedirect(Router router, String datacenter, String self, Supplier<List<String>> consulServers) {
+        this(router, datacenter, self, consulServers, Duration.ofMillis(200));
     }
 
-    PeerRedirect(Router router, String datacenter, String self, Duration pollInterval) {
+    PeerRedirect(
+            Router router,
+            String datacenter,
+            String self,
+            Supplier<List<String>> consulServers,
+            Duration pollInterval) {
         this.router = router;
         this.datacenter = datacenter;
         this.self = self;
+        this.consulServers = consulServers;
         this.pollInterval = pollInterval;
     }
 
@@ -179,7 +190,7 @@ public final class PeerRedirect {
         List<Entry> voters = new ArrayList<>();
         List<Entry> plainFollowers = new ArrayList<>();
         List<Entry> standbys = new ArrayList<>(List.of(entry(self, options(token))));
-        for (AutopilotServerState state : autopilot(token)) {
+        for (AutopilotServerState state : awaitConsulLeader(token)) {
             String name = state.server().name();
             if (name.equals(self) || !state.server().nodeStatus().equals("alive")) {
                 continue;
@@ -195,9 +206,6 @@ public final class PeerRedirect {
                 standbys.add(entry);
             }
         }
-        if (voters.isEmpty()) {
-            throw new IOException("Consul's autopilot lists no voter yet; try again");
-        }
         List<Entry> chosen = plainFollowers.isEmpty()
                 ? voters.stream()
                         .sorted(Comparator.comparingInt(Entry::serviceCount))
@@ -209,6 +217,27 @@ public final class PeerRedirect {
             swaps.add(new Swap(chosen.get(index), standbys.get(index)));
         }
         return swaps;
+    }
+
+    /**
+     * Returns autopilot's state once it shows a Consul server as the leader. For a few seconds after a handback, it
+     * still shows the seal, whose only voter is a standby.
+     */
+    private List<AutopilotServerState> awaitConsulLeader(String token) throws IOException {
+        for (int poll = 0; poll < MAX_POLLS; poll++) {
+            List<AutopilotServerState> states = autopilot(token);
+            if (states.stream().anyMatch(this::isConsulLeader)) {
+                return states;
+            }
+            pause(1);
+        }
+        throw new IOException("Consul's autopilot lists none of its servers as the leader; try again");
+    }
+
+    private boolean isConsulLeader(AutopilotServerState state) {
+        return state.state().equals("leader")
+                && state.server().nodeStatus().equals("alive")
+                && consulServers.get().contains(state.server().name());
     }
 
     private void redirect(Swap swap, Redirect redirect) throws IOException {

@@ -37,11 +37,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs against a model of how Consul builds the address list for its peers. */
 final class PeerRedirectTest {
     private final Consul consul = new Consul();
-    private final PeerRedirect redirect = new PeerRedirect(consul, "dc1", "p2", Duration.ZERO);
+    private final PeerRedirect redirect =
+            new PeerRedirect(consul, "dc1", "p2", () -> List.of("c1", "c2", "c3"), Duration.ZERO);
 
     PeerRedirectTest() {
         List.of("c1", "c2", "c3").forEach(name -> consul.add(name, name.equals("c1") ? "leader" : "voter", "8503"));
@@ -85,6 +88,27 @@ final class PeerRedirectTest {
 
         consul.add("c3", "voter", "8503");
         assertThatThrownBy(redirect::confirm).hasMessageContaining("its own addresses");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"p1", "p2"})
+    void waitsWhileAutopilotStillShowsTheSeal(String sealVoter) throws IOException {
+        Map<String, String> unsealed = Map.copyOf(consul.states);
+        consul.states.clear();
+        consul.states.put(sealVoter, "leader");
+        consul.autopilot();
+        consul.states.putAll(unsealed);
+
+        redirect.publish("");
+        assertThat(consul.sent).containsExactly("c1.wan:8503", "p2.wan:9503", "p1.wan:9503");
+    }
+
+    @Test
+    void writesNothingWhileConsulHasNoLeader() {
+        consul.states.put("c1", "voter");
+        Map<String, NodeServices> before = Map.copyOf(consul.catalog);
+        assertThatThrownBy(() -> redirect.publish("")).hasMessageContaining("none of its servers as the leader");
+        assertThat(consul.catalog).isEqualTo(before);
     }
 
     @Test
