@@ -3,6 +3,7 @@ package dev.praetor.interop.migration;
 import static dev.praetor.interop.migration.MigratingDatacenter.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.praetor.interop.agent.ExternalProgram;
 import dev.praetor.interop.agent.Prerequisites;
 import java.io.IOException;
@@ -78,10 +79,25 @@ final class StoragePrograms {
             }
 
             @Override
-            public void handOver() {
+            public void handOver() throws IOException {
+                List<String> earlier = sessions();
                 call("PUT", "/v1/sys/step-down", "");
                 active = 1 - active;
                 eventually(this::assertRoles);
+                // The former active server waits ten seconds before it creates its next session. A snapshot from
+                // before then would remove that session, and the server could miss the handover after the restore.
+                eventually(() -> assertThat(sessions()).anyMatch(session -> !earlier.contains(session)));
+            }
+
+            private List<String> sessions() throws IOException {
+                String sessions =
+                        applications.call("GET", agentPort, "/v1/session/list", "", "X-Consul-Token", Machine.TOKEN);
+                return new ObjectMapper()
+                        .readTree(sessions)
+                        .valueStream()
+                        .filter(session -> session.path("Name").asText().equals("Vault Lock"))
+                        .map(session -> session.path("ID").asText())
+                        .toList();
             }
 
             private void assertRoles() {
