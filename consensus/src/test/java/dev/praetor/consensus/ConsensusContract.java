@@ -33,6 +33,9 @@ abstract class ConsensusContract {
     /** Creates a cluster with the given initial voters, none of which is running yet. */
     abstract TestCluster cluster(String... ids);
 
+    /** Like {@link #cluster}, but a leader's first heartbeat is not due for ten minutes. */
+    abstract TestCluster quietCluster(String... ids);
+
     TestCluster open(String... ids) {
         TestCluster cluster = cluster(ids);
         clusters.add(cluster);
@@ -92,6 +95,29 @@ abstract class ConsensusContract {
         for (TestNode follower : without(nodes, leader)) {
             await().until(() -> follower.recorder().commitLatencies.size() >= 100);
             assertThat(follower.recorder().commitLatencies).containsOnly(-1L);
+        }
+    }
+
+    /** With a non-voter alone, the leader's own disk commits the write. */
+    @Test
+    void everyMemberAppliesALoneWriteAlthoughNoHeartbeatIsDue() {
+        TestCluster cluster = quietCluster("a");
+        clusters.add(cluster);
+        TestNode leader = cluster.start("a");
+        awaitLeading(leader);
+        List<TestNode> followers = new ArrayList<>();
+        for (String id : List.of("non-voter", "b", "c")) {
+            followers.add(cluster.start(id));
+            await(leader.consensus().addMember(new Member(id, "127.0.0.1:8300", !id.equals("non-voter"))));
+
+            for (int number = 0; number < 10; number++) {
+                long index = awaitApplied(leader.consensus().apply(set(id + number, "v"), Consensus.ANY_TERM));
+
+                await().pollInterval(Duration.ofMillis(2))
+                        .untilAsserted(() -> assertThat(followers)
+                                .allMatch(follower ->
+                                        follower.consensus().snapshot().index() >= index));
+            }
         }
     }
 

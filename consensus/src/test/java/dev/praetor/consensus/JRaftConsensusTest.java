@@ -41,6 +41,13 @@ class JRaftConsensusTest extends DurableContract {
         return new JRaftTestCluster(List.of(ids), directory);
     }
 
+    @Override
+    TestCluster quietCluster(String... ids) {
+        JRaftTestCluster cluster = new JRaftTestCluster(List.of(ids), directory);
+        cluster.multiplier = 12_000;
+        return cluster;
+    }
+
     /**
      * Raft dissertation, section 4.2.3: a server that does not know it was removed requests votes in ever higher terms.
      */
@@ -141,6 +148,7 @@ class JRaftConsensusTest extends DurableContract {
         private final List<JRaftConsensus> started = new ArrayList<>();
         private final List<String> fatal = new CopyOnWriteArrayList<>();
         private RaftObserver observer = RaftObserver.NONE;
+        private int multiplier = 1;
 
         JRaftTestCluster(List<String> ids, Path directory) {
             this.ids = ids;
@@ -159,7 +167,7 @@ class JRaftConsensusTest extends DurableContract {
         private TestNode start(String id, List<Member> initial) {
             Recorder recorder = new Recorder();
             JRaftConsensus node = JRaftConsensus.start(
-                    JRaftSettings.of(member(id), initial, directory.resolve(id), 1),
+                    JRaftSettings.of(member(id), initial, directory.resolve(id), multiplier),
                     new StateMachine(),
                     recorder,
                     transport,

@@ -21,6 +21,11 @@ class LocalConsensusTest extends ConsensusContract {
         return new LocalTestCluster(List.of(ids));
     }
 
+    @Override
+    TestCluster quietCluster(String... ids) {
+        return cluster(ids);
+    }
+
     private static final class LocalTestCluster implements TestCluster {
 
         private final List<String> ids;

@@ -48,6 +48,11 @@ class NetworkConsensusTest extends DurableContract {
         return new NetworkTestCluster(List.of(ids), directory, 1);
     }
 
+    @Override
+    TestCluster quietCluster(String... ids) {
+        return new NetworkTestCluster(List.of(ids), directory, 12_000);
+    }
+
     /** The election timeout is one minute, longer than this test waits. */
     @Test
     void failsOverBeforeTheElectionTimeoutWhenTheLeaderExits() throws InterruptedException {

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import dev.praetor.base.memory.HeapShare;
 import dev.praetor.consensus.jraft.repair.RaftFiles;
+import dev.praetor.consensus.jraft.rpc.CommitNotices;
 import dev.praetor.consensus.jraft.rpc.Peers;
 import dev.praetor.consensus.jraft.rpc.RaftTransport;
 import dev.praetor.consensus.jraft.rpc.TransportOptions;
@@ -51,9 +52,10 @@ final class EngineOptions {
             Storages storages,
             RaftStateMachine machine,
             BackoffOptions backoff,
-            IntSupplier allowanceMillis) {
+            IntSupplier allowanceMillis,
+            CommitNotices notices) {
         TransportOptions options =
-                new TransportOptions(transport, settings.self().id(), allowanceMillis);
+                new TransportOptions(transport, settings.self().id(), allowanceMillis, notices);
         options.setRaftOptions(configure(backoff));
         options.setServiceFactory(storages);
         options.setFsm(machine);

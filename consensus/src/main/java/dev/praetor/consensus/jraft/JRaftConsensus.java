@@ -31,6 +31,7 @@ import dev.praetor.consensus.jraft.repair.ForkGuard;
 import dev.praetor.consensus.jraft.repair.RaftFiles;
 import dev.praetor.consensus.jraft.repair.Repair;
 import dev.praetor.consensus.jraft.rpc.ClusterIdentity;
+import dev.praetor.consensus.jraft.rpc.CommitNotices;
 import dev.praetor.consensus.jraft.rpc.FilteredTransport;
 import dev.praetor.consensus.jraft.rpc.LeaderReachability;
 import dev.praetor.consensus.jraft.rpc.LeadershipCheck;
@@ -46,6 +47,7 @@ import dev.praetor.consensus.jraft.storage.DiskWatch;
 import dev.praetor.consensus.jraft.storage.MeasuredLog;
 import dev.praetor.consensus.jraft.storage.MeasuredVotes;
 import dev.praetor.consensus.jraft.storage.MetaFile;
+import dev.praetor.consensus.jraft.storage.Position;
 import dev.praetor.consensus.jraft.storage.PrivateFiles;
 import dev.praetor.consensus.jraft.storage.RocksLog;
 import dev.praetor.consensus.jraft.storage.SyncSpeed;
@@ -101,6 +103,7 @@ public final class JRaftConsensus implements Consensus {
     private final PeerId self;
     private final NodeImpl node;
     private final Proposer proposer;
+    private final CommitNotices notices;
     private final StallMonitor stalls;
     private final DiskWatch disk;
     private final CommitWatch commits = new CommitWatch();
@@ -140,6 +143,7 @@ public final class JRaftConsensus implements Consensus {
                 feed,
                 observer,
                 fatal,
+                this::applied,
                 () -> events.execute(this::snapshotAfterRestore));
         self = Peers.peer(id);
         Path directory = settings.directory();
@@ -161,6 +165,8 @@ public final class JRaftConsensus implements Consensus {
         stalls = new StallMonitor(timers, System::nanoTime, () -> electionTimeout, this::tick);
         BackoffOptions backoff =
                 new BackoffOptions(meta::getTerm, () -> electionTimeout, System::nanoTime, this::voteAllowance);
+        LongSupplier ledTerm = () -> isActingLeader() ? meta.getTerm() : 0;
+        notices = new CommitNotices(id, transport, ledTerm, this::runOnDataThread);
         TransportOptions options = EngineOptions.of(
                 settings,
                 transport,
@@ -170,7 +176,8 @@ public final class JRaftConsensus implements Consensus {
                         new JRaftSnapshots(files.snapshots, self.getEndpoint(), this::replaceDamagedSnapshot)),
                 machine,
                 backoff,
-                stalls::allowanceMillis);
+                stalls::allowanceMillis,
+                notices);
         options.setInitialConf(EngineOptions.voters(repair.isIntact() ? bootstrapVoters : files.formerVoters()));
         NodeManager.getInstance().addAddress(self.getEndpoint());
         node = new NodeImpl(ReplicatorWakeUps.group(), self);
@@ -194,8 +201,6 @@ public final class JRaftConsensus implements Consensus {
                 node, self, meta, membership, transport, reachability, timers, id, () -> electionTimeout);
         ReplicationCheck replication =
                 new ReplicationCheck(reachability, node, self, transport, extendedTimeout, this::isIdleVoter);
-        LongSupplier ledTerm =
-                () -> node.getNodeState() == State.STATE_LEADER && !disk.isBypassed() ? meta.getTerm() : 0;
         handover = new LeaderHandover(ledTerm, replication, failover, reachability, transfer, timers, extendedTimeout);
         contact = new LeaderContact(replication, feed, failover::leaderClosed);
         cluster.connect(this::bootstrapVoters, voters -> events.execute(() -> applyBootstrap(voters)));
@@ -264,6 +269,18 @@ public final class JRaftConsensus implements Consensus {
         if (disk.isBypassed()) {
             proposer.abandonAll();
         }
+    }
+
+    private boolean isActingLeader() {
+        return node.getNodeState() == State.STATE_LEADER && !disk.isBypassed();
+    }
+
+    private void runOnDataThread(Runnable task) {
+        registration.dataExecutor().execute(task);
+    }
+
+    private void applied(Position last) {
+        notices.applied(last.index(), last.term());
     }
 
     /** A follower's timeout already includes the allowance, so only a candidate's timer gets it. */

@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     private final LeadershipFeed feed;
     private final RaftObserver observer;
     private final FatalErrorHandler fatal;
+    private final Consumer<Position> onPublished;
     private final Runnable restored;
 
     private final ApplyBatch batch = new ApplyBatch();
@@ -76,6 +78,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     private boolean started;
 
     /**
+     * @param onPublished called on the apply thread with the last entry of each batch, once readers can see it
      * @param restored called on the apply thread after a command replaces the whole state
      */
     RaftStateMachine(
@@ -86,6 +89,7 @@ final class RaftStateMachine extends StateMachineAdapter {
             LeadershipFeed feed,
             RaftObserver observer,
             FatalErrorHandler fatal,
+            Consumer<Position> onPublished,
             Runnable restored) {
         this.memberId = memberId;
         this.machine = machine;
@@ -94,6 +98,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         this.feed = feed;
         this.observer = observer;
         this.fatal = fatal;
+        this.onPublished = onPublished;
         this.restored = restored;
         published = new PublishedState(machine.snapshot());
         checkpoint = new Checkpoint(published(), chunks.partial(), 0);
@@ -154,8 +159,10 @@ final class RaftStateMachine extends StateMachineAdapter {
     }
 
     private void finishBatch() {
-        files.mark.applied(new Position(appliedIndex, appliedTerm));
+        Position last = new Position(appliedIndex, appliedTerm);
+        files.mark.applied(last);
         publish();
+        onPublished.accept(last);
         checkpoint = new Checkpoint(published(), chunks.partial(), appliedIndex);
     }
 

@@ -3,6 +3,7 @@ package dev.praetor.consensus.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import dev.praetor.base.Bytes;
@@ -63,6 +64,13 @@ final class DurableCluster implements AutoCloseable {
     /** Selects the requests that the network drops silently. */
     interface Loss {
         boolean drops(String from, String to, RaftMessage kind, int bytes);
+    }
+
+    volatile NoticeLoss noticeLoss = (_, _, _) -> false;
+
+    /** Selects the commit notices that the network drops. */
+    interface NoticeLoss {
+        boolean drops(String from, String to, AppendEntriesRequest notice);
     }
 
     DurableCluster(Path directory) {
@@ -254,11 +262,22 @@ final class DurableCluster implements AutoCloseable {
                 byte[] request,
                 Duration timeout,
                 RaftTransport.ResponseCallback response) {
-            if (loss.drops(from, to, kind, request.length)) {
+            if (loss.drops(from, to, kind, request.length)
+                    || (kind == RaftMessage.APPEND && dropsNotice(from, to, request))) {
                 timers.schedule(timeout, () -> response.failed("lost", true));
                 return;
             }
             transport.send(from, to, kind, request, timeout, response);
+        }
+
+        /** A probe has no entries either, but it has an empty data field. */
+        private boolean dropsNotice(String from, String to, byte[] request) {
+            try {
+                AppendEntriesRequest append = AppendEntriesRequest.parseFrom(request);
+                return append.getEntriesCount() == 0 && !append.hasData() && noticeLoss.drops(from, to, append);
+            } catch (IOException malformed) {
+                throw new AssertionError(malformed);
+            }
         }
 
         @Override

@@ -124,14 +124,19 @@ final class TransportClient implements RpcClient {
             long timeoutMillis) {
         Message message = (Message) request;
         RaftMessage kind = RaftMessage.of(message);
-        boolean current = kind == RaftMessage.APPEND && hasNewestEntries((AppendEntriesRequest) message);
+        String to = Peers.memberId(endpoint);
+        AppendEntriesRequest entries =
+                message instanceof AppendEntriesRequest append && append.getEntriesCount() > 0 ? append : null;
+        boolean current = entries != null && hasNewestEntries(entries);
         if (!current && kind != RaftMessage.HEARTBEAT) {
             options().followers().reportProblem();
         }
         RaftTransport.ResponseCallback responseCallback = new RaftTransport.ResponseCallback() {
             @Override
             public void received(byte[] response) {
-                complete(callback, kind, response, current);
+                if (complete(callback, kind, response, current) && entries != null) {
+                    options().notices().acknowledged(to, entries);
+                }
             }
 
             @Override
@@ -146,13 +151,16 @@ final class TransportClient implements RpcClient {
                 responseCallback.failed("an entry of this server's Raft log is unreadable", false);
                 return;
             }
-            options().transport().appending(Peers.memberId(endpoint), append.getEntriesCount());
+            options().transport().appending(to, append.getEntriesCount());
+        }
+        if (entries != null) {
+            options().notices().sending(to, entries);
         }
         options()
                 .transport()
                 .send(
                         options().memberId(),
-                        Peers.memberId(endpoint),
+                        to,
                         kind,
                         message.toByteArray(),
                         Duration.ofMillis(timeoutMillis + options().allowanceMillis()),
@@ -165,28 +173,33 @@ final class TransportClient implements RpcClient {
     }
 
     private static boolean hasNewestEntries(AppendEntriesRequest request) {
-        return request.getEntriesCount() > 0
-                && request.getPrevLogIndex() + request.getEntriesCount() >= request.getCommittedIndex();
+        return request.getPrevLogIndex() + request.getEntriesCount() >= request.getCommittedIndex();
     }
 
     /**
      * Passes on a response. The usual one, a healthy follower's acknowledgment, commits entries on this thread. JRaft
      * restores the order of responses that take different threads.
+     *
+     * @return whether the response acknowledges an AppendEntries request
      */
-    private void complete(InvokeCallback callback, RaftMessage kind, byte[] response, boolean current) {
+    private boolean complete(InvokeCallback callback, RaftMessage kind, byte[] response, boolean current) {
         FollowerHealth followers = options().followers();
         try {
             Message result = ResponseEncoding.decode(kind, response);
-            if (!(result instanceof AppendEntriesResponse append && append.getSuccess())) {
+            boolean acknowledged = result instanceof AppendEntriesResponse append && append.getSuccess();
+            if (!acknowledged) {
                 followers.reportProblem();
-            } else if (current && followers.isHealthy()) {
-                callback.complete(result, null);
-                return;
             }
-            run(callback, result, null);
+            if (acknowledged && current && followers.isHealthy()) {
+                callback.complete(result, null);
+            } else {
+                run(callback, result, null);
+            }
+            return acknowledged;
         } catch (InvalidProtocolBufferException damaged) {
             followers.reportProblem();
             run(callback, null, new RemotingException("malformed response to " + kind, damaged));
+            return false;
         }
     }
 

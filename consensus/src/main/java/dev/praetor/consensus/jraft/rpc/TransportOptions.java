@@ -12,12 +12,15 @@ public final class TransportOptions extends NodeOptions {
     private final RaftTransport transport;
     private final String memberId;
     private final IntSupplier allowanceMillis;
+    private final CommitNotices notices;
     private final FollowerHealth followers = new FollowerHealth();
 
     /**
      * @param allowanceMillis supplies the time to add to each timeout while this member is starved of CPU
      */
-    public TransportOptions(RaftTransport transport, String memberId, IntSupplier allowanceMillis) {
+    public TransportOptions(
+            RaftTransport transport, String memberId, IntSupplier allowanceMillis, CommitNotices notices) {
+        this.notices = notices;
         this.allowanceMillis = allowanceMillis;
         this.transport = transport;
         this.memberId = memberId;
@@ -40,6 +43,10 @@ public final class TransportOptions extends NodeOptions {
 
     public FollowerHealth followers() {
         return followers;
+    }
+
+    CommitNotices notices() {
+        return notices;
     }
 
     int allowanceMillis() {
