@@ -1,5 +1,6 @@
 package dev.praetor.agent.stream;
 
+import dev.praetor.base.Lists;
 import dev.praetor.base.memory.BoundedCache;
 import dev.praetor.base.memory.HeapPool;
 import dev.praetor.base.metrics.Gauge;
@@ -27,6 +28,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The router that serves frequent DNS lookups from views, and makes all stale health queries show this agent's own
@@ -54,7 +57,7 @@ final class LocalReads implements Router {
     private final Timers timers;
     private final Consumer<String> onDenied;
     private final Sample servedReads;
-    private final RecentWrites writes;
+    private final RecentWrites writes = new RecentWrites();
     private final LocalView.Context context;
     private final ConcurrentMap<ViewKey, LocalView> views = new ConcurrentHashMap<>();
     private final ConcurrentMap<ServerStreams.Origin, StreamContact> contacts = new ConcurrentHashMap<>();
@@ -80,7 +83,6 @@ final class LocalReads implements Router {
         servedReads = agent.metrics().counter("client.local_reads");
         Gauge openViews = agent.metrics().gauge("client.local_views");
         agent.metrics().collector(() -> openViews.set(views.size()));
-        writes = new RecentWrites(clock.nanoTime());
         context = new LocalView.Context(
                 streams,
                 origin -> contacts.computeIfAbsent(origin, key -> new StreamContact(key, probe, agent.clock())),
@@ -173,15 +175,32 @@ final class LocalReads implements Router {
 
     private Reply<RpcResponse<IndexedCheckServiceNodes>> fromServer(
             ServiceSpecificRequest request, Caller caller, long now) {
-        QueryOptions afterWrite = writes.including(request.options(), now);
-        if (afterWrite == null) {
-            return streams.call(HealthMethods.SERVICE_NODES, request, caller);
-        }
-        return HedgedRead.of(
-                send(request, afterWrite, caller),
-                LEADER_PATIENCE,
-                timers,
-                _ -> streams.call(HealthMethods.SERVICE_NODES, request, caller));
+        Supplier<Reply<RpcResponse<IndexedCheckServiceNodes>>> plain =
+                () -> streams.call(HealthMethods.SERVICE_NODES, request, caller);
+        return including(target -> target.mayChange(request), request, caller, now, plain)
+                .then(read -> including(
+                        WriteTarget.renaming(request, Lists.orEmpty(read.value().nodes())),
+                        request,
+                        caller,
+                        now,
+                        () -> Reply.of(read)));
+    }
+
+    /**
+     * Reads from a server that has applied the selected writes.
+     *
+     * @param otherwise gives the result if there are no such writes, or if no such server responds in time
+     */
+    private Reply<RpcResponse<IndexedCheckServiceNodes>> including(
+            Predicate<WriteTarget> selected,
+            ServiceSpecificRequest request,
+            Caller caller,
+            long now,
+            Supplier<Reply<RpcResponse<IndexedCheckServiceNodes>>> otherwise) {
+        QueryOptions afterWrites = writes.including(selected, request.options(), now);
+        return afterWrites == null
+                ? otherwise.get()
+                : HedgedRead.of(send(request, afterWrites, caller), LEADER_PATIENCE, timers, _ -> otherwise.get());
     }
 
     private void count(ViewKey key) {

@@ -6,6 +6,7 @@ import dev.praetor.model.request.QueryOptionsBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,12 @@ final class RecentWrites {
     private static final Duration LEADER_READS = Duration.ofSeconds(2);
 
     /** @param index 0 if the server did not report it, as Consul's never do */
-    private record Write(long sequence, long forgetAt, long index, List<WriteTarget> targets) {}
+    private record Write(long sequence, long madeAt, long index, List<WriteTarget> targets) {
+
+        long forgetAt() {
+            return madeAt + StreamContact.MAX_AGE.toNanos();
+        }
+    }
 
     /**
      * Whether a state of a view may lack a write.
@@ -37,32 +43,19 @@ final class RecentWrites {
     /** Oldest first. */
     private volatile List<Write> writes = List.of();
 
-    private volatile long highestIndex;
-    private volatile long leaderUntil;
-
-    RecentWrites(long now) {
-        leaderUntil = now;
-    }
-
     /** @param index the index at which the write is visible, or 0 if that is unknown */
     synchronized void add(List<WriteTarget> targets, long index, long now) {
         List<Write> kept = new ArrayList<>(writes);
         long sequence = kept.isEmpty() ? 1 : kept.getLast().sequence() + 1;
         kept.removeIf(write -> write.forgetAt() - now <= 0);
         if (kept.size() == MAX_WRITES) {
-            kept.removeFirst();
+            Write first = kept.removeFirst();
             Write next = kept.getFirst();
-            kept.set(0, new Write(next.sequence(), next.forgetAt(), 0, List.of(WriteTarget.EVERYTHING)));
-        }
-        highestIndex = kept.isEmpty() ? index : Math.max(highestIndex, index);
-        if (index == 0) {
-            leaderUntil = now + LEADER_READS.toNanos();
+            long both = first.index() == 0 || next.index() == 0 ? 0 : Math.max(first.index(), next.index());
+            kept.set(0, new Write(next.sequence(), next.madeAt(), both, List.of(WriteTarget.EVERYTHING)));
         }
         kept.add(new Write(
-                sequence,
-                now + StreamContact.MAX_AGE.toNanos(),
-                index,
-                targets.size() > MAX_TARGETS ? List.of(WriteTarget.EVERYTHING) : targets));
+                sequence, now, index, targets.size() > MAX_TARGETS ? List.of(WriteTarget.EVERYTHING) : targets));
         writes = kept;
     }
 
@@ -88,15 +81,23 @@ final class RecentWrites {
         return new Verdict(state.index(), all.getLast().sequence(), pendingUntil);
     }
 
-    /** Returns the options that make a server's result include the writes, or {@code null} if there are none. */
+    /**
+     * Returns the options that make a server's result include the writes with a selected target, or {@code null} if
+     * there are none.
+     */
     @Nullable
-    QueryOptions including(QueryOptions stale, long now) {
-        List<Write> all = writes;
-        if (leaderUntil - now > 0) {
-            return QueryOptionsBuilder.from(stale).allowStale(false).build();
+    QueryOptions including(Predicate<WriteTarget> selected, QueryOptions stale, long now) {
+        long index = 0;
+        for (Write write : writes) {
+            if (write.forgetAt() - now <= 0 || write.targets().stream().noneMatch(selected)) {
+                continue;
+            }
+            if (write.index() == 0 && now - write.madeAt() < LEADER_READS.toNanos()) {
+                return QueryOptionsBuilder.from(stale).allowStale(false).build();
+            }
+            index = Math.max(index, write.index());
         }
-        long index = highestIndex;
-        return index == 0 || all.isEmpty() || all.getLast().forgetAt() - now <= 0
+        return index == 0
                 ? null
                 : QueryOptionsBuilder.from(stale)
                         .minAppliedIndex(new MinIndex(index))

@@ -8,6 +8,7 @@ import dev.praetor.model.catalog.RegisterRequest;
 import dev.praetor.model.maintenance.MaintenanceRequest;
 import dev.praetor.model.removal.RemoveRequest;
 import dev.praetor.model.request.DeregisterRequest;
+import dev.praetor.model.request.ServiceSpecificRequest;
 import dev.praetor.model.txn.TxnCheckOp;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
@@ -17,10 +18,12 @@ import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.HistoryMethods;
 import dev.praetor.protocol.Method;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +136,34 @@ record WriteTarget(int node, int serviceId, int checkId, int service, int destin
     /** Returns whether the write may have changed this node itself. */
     boolean isNode(String name) {
         return node == hash(name) && serviceId == NONE;
+    }
+
+    /**
+     * Returns whether the write may have changed the result of a query, judging by names alone. That holds unless the
+     * write names another service. A check does not name its proxy's destination, so it may change any mesh query.
+     */
+    boolean mayChange(ServiceSpecificRequest query) {
+        return service == NONE || service == hash(query.serviceName()) || query.connect() || query.ingress();
+    }
+
+    /**
+     * Selects the writes to the instances in a result that name another service. Registering an ID again under a new
+     * name removes the instance from its old service, and only a result shows which one that was.
+     */
+    static Predicate<WriteTarget> renaming(ServiceSpecificRequest query, List<CheckServiceNode> result) {
+        // Most reads follow no such write, and then need no index.
+        Set<List<Integer>> instances = new HashSet<>();
+        return target -> {
+            if (target.mayChange(query)) {
+                return false;
+            }
+            if (instances.isEmpty()) {
+                result.forEach(each -> instances.add(List.of(
+                        hash(Objects.requireNonNull(each.node()).node()),
+                        hash(Objects.requireNonNull(each.service()).id()))));
+            }
+            return instances.contains(List.of(target.node, target.serviceId));
+        };
     }
 
     /** Returns whether the write may have changed a service that has these instances. The name may be empty. */

@@ -610,6 +610,39 @@ final class LocalReadsTest {
         assertThat(call(local, HealthMethods.SERVICE_NODES, web).nodes()).hasSize(2);
     }
 
+    private void registerOnly(String id, String service) {
+        write(local, CatalogMethods.REGISTER, """
+            'Node': 'a', 'SkipNodeUpdate': true, 'Service': {'ID': '%s', 'Service': '%s'}\
+            """.formatted(id, service));
+    }
+
+    @Test
+    void aReadDoesNotWaitForAWriteToAnotherService() {
+        registerOnly("db", "db");
+        ServiceSpecificRequest web = query("web", ROOT).build();
+
+        call(local, HealthMethods.SERVICE_NODES, web);
+        assertThat(sentReads).containsExactly(web.options());
+
+        sentReads.clear();
+        call(local, HealthMethods.SERVICE_NODES, query("DB", ROOT).build());
+        call(
+                local,
+                HealthMethods.SERVICE_NODES,
+                query("web", ROOT).connect(true).build());
+        assertThat(sentReads).hasSize(2).noneMatch(QueryOptions::allowStale);
+    }
+
+    @Test
+    void anInstanceThatGotAnotherNameLeavesItsOldServiceAlthoughTheFollowerLags() {
+        ServiceSpecificRequest web = query("web", ROOT).build();
+        onFollower = call(server, HealthMethods.SERVICE_NODES, web);
+
+        registerOnly("web", "renamed");
+
+        assertThat(call(local, HealthMethods.SERVICE_NODES, web).nodes()).isEmpty();
+    }
+
     @Test
     void aFrozenServerMakesResultsAgeUntilReadsGoToTheServers() {
         ServiceSpecificRequest web = query("web", ROOT).build();
