@@ -67,6 +67,7 @@ public final class Agent implements AutoCloseable {
                         agent.timers,
                         features,
                         tokens,
+                        local::rejected,
                         mesh.proxies(),
                         mesh.certificates())
                 .register(agent.routes, http.api(), http.guard());

@@ -29,6 +29,7 @@ import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.agent.local.Origin;
 import dev.praetor.agent.local.PortRecorder;
 import dev.praetor.agent.local.Registrar;
+import dev.praetor.agent.local.RejectedEntry;
 import dev.praetor.agent.local.SavedResult;
 import dev.praetor.agent.local.SidecarSettings;
 import dev.praetor.agent.local.StoredDefinitions;
@@ -46,6 +47,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -122,8 +124,7 @@ public final class LocalComponents implements AutoCloseable {
                 random,
                 clusterSize);
         centralConfig = new CentralConfigWatches(node.datacenter(), state, router, tokens, clock, timers, random);
-        CatalogPush push = () -> centralConfig.settled().then(_ -> pushOnceAdmitted());
-        registrar = new Registrar(node, state, checks, store, push, sidecarSettings, clock);
+        registrar = new Registrar(node, state, checks, store, new ReadyPush(), sidecarSettings, clock);
         state.listen(new ExposedPorts(state, sidecarSettings.exposePorts()));
         state.listen(new PortRecorder(state, store, sidecarSettings.sidecarPorts()));
         catalogPorts = new CatalogPorts(node, router, tokens, clock, timers);
@@ -229,9 +230,30 @@ public final class LocalComponents implements AutoCloseable {
         pool.followAdmission(admitted -> antiEntropy.setPaused(!admitted));
     }
 
-    private Reply<Done> pushOnceAdmitted() {
-        HeartbeatPool pool = heartbeats;
-        return pool == null ? antiEntropy.push() : pool.firstAdmission().then(_ -> antiEntropy.push());
+    /** Pushes once proxies have their central configuration, and the servers have admitted this agent. */
+    private final class ReadyPush implements CatalogPush {
+
+        @Override
+        public Reply<Done> push() {
+            return whenReady(antiEntropy::push);
+        }
+
+        @Override
+        public Reply<Done> pushCheck(String checkId) {
+            return whenReady(() -> antiEntropy.pushCheck(checkId));
+        }
+
+        private Reply<Done> whenReady(Supplier<Reply<Done>> push) {
+            return centralConfig.settled().then(_ -> {
+                HeartbeatPool pool = heartbeats;
+                return pool == null ? push.get() : pool.firstAdmission().then(_ -> push.get());
+            });
+        }
+    }
+
+    /** Returns the definitions that the catalog does not take. */
+    List<RejectedEntry> rejected() {
+        return antiEntropy.rejected();
     }
 
     /** Queries the leader to find out which of this node's entries were removed. */

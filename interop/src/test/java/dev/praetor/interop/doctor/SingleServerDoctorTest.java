@@ -299,6 +299,31 @@ final class SingleServerDoctorTest {
     }
 
     @Test
+    @Cures(Problem.REGISTRATION_REJECTED)
+    void registration() throws Exception {
+        try (Node server = server().configure("acl", """
+            acl { enabled = true, default_policy = "deny", tokens { initial_management = "root", agent = "root" } }
+            """)
+                .configure("web", "service { id = \"web-1\", name = \"web\", token = \"unknown\" }")
+                .useToken("root")
+                .start()) {
+            Doctor doctor = server.doctor();
+            doctor.prepare("acl", "policy", "create", "-name=operator", "-rules=operator = \"read\"");
+            doctor.prepare("acl", "token", "create", "-policy-name=operator", "-secret=" + NARROW);
+            eventually(() -> assertThat(doctor.run("doctor").output()).contains("service web-1 (ACL not found)"));
+            Fix rejected = doctor.finds(Problem.REGISTRATION_REJECTED, "Correct each definition or its token");
+            assertThat(server.doctor(NARROW)
+                            .finds(Problem.REGISTRATION_REJECTED, "Correct")
+                            .message())
+                    .doesNotContain("web");
+
+            server.configure("web", "service { id = \"web-1\", name = \"web\", token = \"root\" }");
+            doctor.prepare("reload");
+            rejected.clears();
+        }
+    }
+
+    @Test
     @Cures({Problem.PROXY_DISCONNECTED, Problem.PROXY_DENIED})
     void proxy() throws Exception {
         String envoy = EnvoyBinary.path();

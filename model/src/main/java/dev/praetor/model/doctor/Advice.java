@@ -176,6 +176,9 @@ public record Advice(Situation situation) {
             case PEERING_TERMINATED ->
                 write("Peer the clusters again if you still need to, but first run: praetor peering delete -name "
                         + first(subjects));
+            case REGISTRATION_REJECTED ->
+                "Correct each definition or its token, and reload or register it again. If the cause is on the"
+                        + " servers, remove it, and the agent retries within a minute";
             case PROXY_DENIED ->
                 "Restart each with a token that has service:write on its service, as in: praetor connect envoy"
                         + " -token SECRET -proxy-id " + first(subjects);

@@ -107,6 +107,7 @@ public enum Problem {
     NO_GRPC_PORT("grpc", "warn"),
     /** The configuration directory, if this agent is affected. */
     GRPC_CLOSED_TO_PEERS("grpc", "warn"),
+    REGISTRATION_REJECTED("registrations", "warn"),
     /** The proxies' IDs. The same holds for the next one. */
     PROXY_DENIED("proxies", "warn"),
     PROXY_DISCONNECTED("proxies", "warn"),
@@ -181,6 +182,7 @@ public enum Problem {
                         || cause == REPLICATION_STOPPED
                         || cause == HEARTBEATS_FAILING
                         || cause == HEARTBEAT_TOKEN_REJECTED;
+            case REGISTRATION_REJECTED -> cause == STORE_FULL || cause == AGENT_TOKEN_REJECTED;
             case CA_EXPIRING -> cause == CA_ROTATION_UNFINISHED;
             // Only a leader that is in charge saves snapshots, and a restarted server sees no reports without one.
             case BACKUP_OVERDUE, NO_BACKUP ->

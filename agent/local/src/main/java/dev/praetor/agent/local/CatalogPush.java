@@ -10,4 +10,12 @@ public interface CatalogPush {
      * so the caller need not handle them.
      */
     Reply<Done> push();
+
+    /**
+     * Like {@link #push}, but fails with {@link CatalogRejectedException} if the servers reject the registration or
+     * removal of this check. As in Consul, an outage is no error: the change takes effect when the servers return.
+     */
+    default Reply<Done> pushCheck(String checkId) {
+        return push();
+    }
 }

@@ -52,7 +52,8 @@ public record LocalCheck(
                 && Lists.orEmpty(check.serviceTags()).equals(Lists.orEmpty(service.tags()));
     }
 
-    LocalCheck describing(NodeService service) {
+    /** Returns this check with the name and tags of a service. */
+    public LocalCheck describing(NodeService service) {
         if (describes(service)) {
             return this;
         }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. This object's lock serializes registrations. It is held while updating the local state and starting
  * checks, but not while writing to disk or to the catalog. Replies complete after both writes. A failed catalog push
- * does not fail the reply, because it is retried.
+ * does not fail the reply, because it is retried. Only a rejected change of maintenance mode does, because its caller
+ * is about to rely on it.
  *
  * <p>A registration that cannot be saved is {@linkplain UnsavedRegistrations undone}. Deregistrations and maintenance
  * mode take effect anyway, because a machine with a bad disk is the one that must be drained.
@@ -160,11 +161,12 @@ public final class Registrar {
     }
 
     private synchronized Reply<Done> maintenance(HealthCheck check, boolean enable, String token) {
-        if (enable == isInMaintenance(check)) {
-            return Reply.of(Done.DONE);
-        }
-        // The store has logged the error. As in Consul, the call succeeds, so that a script can go on draining.
-        return pushAfter(setMaintenance(check, enable, token).otherwise(_ -> Reply.of(Done.DONE)));
+        // The store has logged any error. As in Consul, the call succeeds, so that a script can go on draining.
+        Reply<Done> saved = enable == isInMaintenance(check)
+                ? Reply.of(Done.DONE)
+                : setMaintenance(check, enable, token).otherwise(_ -> Reply.of(Done.DONE));
+        // A repeated call must not report success while the first one is still rejected.
+        return saved.then(_ -> push.pushCheck(check.checkId()));
     }
 
     /**

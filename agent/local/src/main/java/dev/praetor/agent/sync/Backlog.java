@@ -1,5 +1,6 @@
 package dev.praetor.agent.sync;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.LocalChange;
 import dev.praetor.base.reply.PendingReply;
@@ -8,13 +9,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The pending work for the next sync round. Guarded by the lock of {@link AntiEntropy}. */
+/** The pending work for the next sync round. Thread-safe. */
 final class Backlog {
 
+    @GuardedBy("this")
     private final Set<String> services = new HashSet<>();
+
+    @GuardedBy("this")
     private final Set<String> checks = new HashSet<>();
+
+    @GuardedBy("this")
     private List<PendingReply<Done>> waiting = new ArrayList<>();
+
+    @GuardedBy("this")
     private boolean all = true;
+
+    @GuardedBy("this")
     private boolean leaderRead;
 
     /**
@@ -24,45 +34,56 @@ final class Backlog {
      * @param fullSync whether this is a full sync
      * @param waiting the replies to complete when the round ends
      */
-    record Round(LocalChange change, boolean fullSync, List<PendingReply<Done>> waiting) {}
+    record Round(LocalChange change, boolean fullSync, List<PendingReply<Done>> waiting) {
 
-    void add(LocalChange change) {
+        void releaseWaiting() {
+            waiting.forEach(waiter -> waiter.succeed(Done.DONE));
+        }
+    }
+
+    synchronized void add(LocalChange change) {
         services.addAll(change.services());
         checks.addAll(change.checks());
     }
 
-    void addCheck(String id) {
-        checks.add(id);
+    synchronized void add(Entry entry) {
+        switch (entry.kind()) {
+            case SERVICE -> services.add(entry.id());
+            case CHECK -> checks.add(entry.id());
+            case NODE -> {
+                // Every round compares the node.
+            }
+        }
     }
 
-    void requestFullSync() {
+    synchronized void requestFullSync() {
         all = true;
     }
 
     /** Sends the next read to the leader, because followers may not have applied a recent change yet. */
-    void requestLeaderRead() {
+    synchronized void requestLeaderRead() {
         leaderRead = true;
     }
 
     /** Returns and clears the request for a read from the leader. */
-    boolean takeLeaderRead() {
+    synchronized boolean takeLeaderRead() {
         boolean requested = leaderRead;
         leaderRead = false;
         return requested;
     }
 
-    void await(PendingReply<Done> reply) {
+    synchronized void await(PendingReply<Done> reply) {
         waiting.add(reply);
     }
 
     /** Keeps the work of a round that did not run. Its replies do not wait for that work. */
-    void putBack(Round round) {
+    synchronized void putBack(Round round) {
         add(round.change());
         all |= round.fullSync();
     }
 
     /** Removes and returns all pending work. */
-    Round take() {
+    synchronized Round take() {
         Round round = new Round(new LocalChange(services, checks), all, waiting);
         services.clear();
         checks.clear();

@@ -11,6 +11,7 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.MaintenanceOrder;
+import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeServiceList;
 import dev.praetor.model.catalog.RegisterRequestBuilder;
 import dev.praetor.model.history.WriteOrigin;
@@ -27,6 +28,7 @@ import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.HealthMethods;
 import dev.praetor.protocol.Nothing;
 import dev.praetor.protocol.Router;
+import dev.praetor.state.table.Names;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +150,14 @@ final class CatalogCalls {
         if (services == null) {
             return new RemoteView(false, null, checks);
         }
-        return new RemoteView(RemoteView.sameNode(services.node(), node), services.servicesOf(node.name()), checks);
+        Node stored = services.node();
+        return new RemoteView(
+                stored != null && CatalogComparison.node(node, stored),
+                stored != null
+                        && Names.same(stored.node(), node.name())
+                        && (stored.id().isEmpty() || stored.id().equals(node.id())),
+                services.servicesOf(node.name()),
+                checks);
     }
 
     /**

@@ -1,85 +1,91 @@
 package dev.praetor.agent.sync;
 
+import dev.praetor.agent.local.NodeIdentity;
+import dev.praetor.base.Lists;
 import dev.praetor.model.catalog.HealthCheck;
+import dev.praetor.model.catalog.HealthCheckBuilder;
+import dev.praetor.model.catalog.Node;
+import dev.praetor.model.catalog.NodeBuilder;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.model.catalog.NodeServiceBuilder;
 import dev.praetor.model.catalog.ServiceAddress;
-import java.util.Collections;
+import dev.praetor.model.catalog.ServiceConnect;
+import dev.praetor.state.catalog.CatalogEquality;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares local services and checks with catalog entries. Ignores indexes and treats a missing list as empty. Pure.
+ * Decides whether a local entry must be written, with the store's own comparison. Before that, it removes the differences
+ * that no write of the agent would end: an empty list may come back as a missing one, and the servers own some fields.
+ * Pure.
  */
 final class CatalogComparison {
 
     private CatalogComparison() {}
 
-    /**
-     * Ignores locality, as the catalog does. Otherwise a service that differs only in locality would be pushed forever.
-     */
-    @SuppressWarnings("ReferenceEquality") // fast path: a pushed entry is cached as the same instance
-    static boolean service(NodeService local, NodeService remote) {
-        return local == remote
-                || (local.id().equals(remote.id())
-                        && local.service().equals(remote.service())
-                        && local.kind().equals(remote.kind())
-                        && sameTags(local.tags(), remote.tags())
-                        && local.enableTagOverride() == remote.enableTagOverride()
-                        && local.address().equals(remote.address())
-                        && local.port() == remote.port()
-                        && Objects.equals(local.ports(), remote.ports())
-                        && local.socketPath().equals(remote.socketPath())
-                        && sameMaps(withoutVirtual(local.taggedAddresses()), withoutVirtual(remote.taggedAddresses()))
-                        && sameMaps(local.meta(), remote.meta())
-                        && Objects.equals(local.weights(), remote.weights())
-                        && local.proxy().equals(remote.proxy())
-                        && local.connect().connectNative() == remote.connect().connectNative());
+    static boolean node(NodeIdentity local, Node remote) {
+        Node stored = NodeBuilder.from(remote)
+                .taggedAddresses(orEmpty(remote.taggedAddresses()))
+                .meta(orEmpty(remote.meta()))
+                .build();
+        Node wanted = new NodeBuilder()
+                .id(local.id())
+                .node(local.name())
+                .address(local.address())
+                .datacenter(local.datacenter())
+                .partition(remote.partition())
+                .taggedAddresses(orEmpty(local.taggedAddresses()))
+                .meta(orEmpty(local.meta()))
+                .build();
+        return CatalogEquality.same(wanted, stored);
     }
 
-    /** The addresses without those that servers add (semantics.md 4.7 and 6.4). */
-    private static @Nullable Map<String, ServiceAddress> withoutVirtual(@Nullable Map<String, ServiceAddress> all) {
-        if (all == null || all.keySet().stream().noneMatch(name -> name.startsWith("consul-"))) {
-            return all;
-        }
-        Map<String, ServiceAddress> filtered = new TreeMap<>(all);
-        filtered.keySet().removeIf(name -> name.startsWith("consul-"));
-        return filtered;
+    @SuppressWarnings("ReferenceEquality") // fast path: a pushed entry is cached as the same instance
+    static boolean service(NodeService local, NodeService remote) {
+        return local == remote || CatalogEquality.same(normalized(local), normalized(remote));
+    }
+
+    /** Servers add the {@code consul-} addresses (semantics.md 4.7 and 6.4), and Consul's drop the sidecar flag. */
+    private static NodeService normalized(NodeService service) {
+        Map<String, ServiceAddress> addresses = new TreeMap<>(orEmpty(service.taggedAddresses()));
+        addresses.keySet().removeIf(name -> name.startsWith("consul-"));
+        return NodeServiceBuilder.from(service)
+                .tags(Lists.orEmpty(service.tags()))
+                .meta(orEmpty(service.meta()))
+                .taggedAddresses(addresses)
+                .connect(new ServiceConnect(service.connect().connectNative(), null, null))
+                .locallyRegisteredAsSidecar(false)
+                .peerName("")
+                .build();
     }
 
     /** Compares checks, ignoring their output. */
     static boolean checkExceptOutput(HealthCheck local, HealthCheck remote) {
-        return ownFieldsExceptOutput(local, remote) && sameServiceFields(local, remote);
+        return ownFieldsExceptOutput(local, remote)
+                && local.serviceName().equals(remote.serviceName())
+                && sameTags(local.serviceTags(), remote.serviceTags());
     }
 
     /** Also ignores the name and tags that the catalog copies from the service. */
     @SuppressWarnings("ReferenceEquality") // see above
     static boolean ownFieldsExceptOutput(HealthCheck local, HealthCheck remote) {
-        if (local == remote) {
-            return true;
-        }
-        return local.name().equals(remote.name())
-                && local.status().equals(remote.status())
-                && local.notes().equals(remote.notes())
-                && local.serviceId().equals(remote.serviceId())
-                && local.type().equals(remote.type())
-                && local.interval().equals(remote.interval())
-                && local.timeout().equals(remote.timeout())
-                && local.exposedPort() == remote.exposedPort()
-                && local.definition().equals(remote.definition());
-    }
-
-    private static boolean sameServiceFields(HealthCheck local, HealthCheck remote) {
-        return local.serviceName().equals(remote.serviceName()) && sameTags(local.serviceTags(), remote.serviceTags());
+        return local == remote
+                || CatalogEquality.same(
+                        HealthCheckBuilder.from(local)
+                                .output(remote.output())
+                                .serviceName(remote.serviceName())
+                                .serviceTags(remote.serviceTags())
+                                .build(),
+                        remote);
     }
 
     static boolean sameTags(@Nullable List<String> one, @Nullable List<String> other) {
-        return (one == null ? List.of() : one).equals(other == null ? List.of() : other);
+        return Lists.orEmpty(one).equals(Lists.orEmpty(other));
     }
 
-    static boolean sameMaps(@Nullable Map<String, ?> one, @Nullable Map<String, ?> other) {
-        return (one == null ? Collections.emptyMap() : one).equals(other == null ? Collections.emptyMap() : other);
+    private static <V> Map<String, V> orEmpty(@Nullable Map<String, V> map) {
+        return map == null ? Map.of() : map;
     }
 }

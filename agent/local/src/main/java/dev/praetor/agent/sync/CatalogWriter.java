@@ -1,11 +1,8 @@
 package dev.praetor.agent.sync;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.agent.acl.AclDenial;
-import dev.praetor.agent.local.LocalChange;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
-import dev.praetor.agent.local.LocalSnapshot;
 import dev.praetor.agent.local.LocalState;
 import dev.praetor.agent.local.Requesters;
 import dev.praetor.agent.local.Requesters.Requester;
@@ -13,21 +10,21 @@ import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.error.Outage;
 import dev.praetor.protocol.Nothing;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes sync steps to the catalog, and keeps the catalog accurate when ACLs deny a write. Thread-safe.
+ * Writes sync steps to the catalog and to the agent's view of it. Thread-safe.
  *
  * <ul>
- *   <li>The token that registered a check may be deleted or narrowed later. A status change of such a check is then
- *       written with the agent token. If that is denied too and the check is critical, the agent deregisters the
- *       instance, for which {@code node:write} is enough.
- *   <li>Maintenance mode often outlasts the token of the operator who enabled it. It is then written with the service's
- *       token, or with the agent token for the node.
+ *   <li>If a check is rejected, its status is written to the stored definition instead. A full store accepts that. After a
+ *       denial this takes another token, because the one that registered the check may have been deleted or narrowed.
+ *   <li>If the catalog still does not show that the check fails, the agent deregisters the instance, for which
+ *       {@code node:write} is enough.
  *   <li>A deregistration or status change that an API caller requested is first tried with that caller's token, so that
  *       history names it.
  *   <li>Other deregistrations use the agent token, so the agent only deregisters what it has seen in the catalog or
@@ -35,139 +32,94 @@ import org.jspecify.annotations.Nullable;
  *       remove someone else's {@code db-1}.
  * </ul>
  */
-final class CatalogWriter {
-
-    private final CatalogCalls catalog;
-    private final SyncJournal journal;
-    private final LocalState state;
-    private final Requesters requesters;
+record CatalogWriter(CatalogCalls catalog, SyncJournal journal, LocalState state) {
 
     /**
-     * The actual catalog contents. The view that {@link AntiEntropy} plans with also counts denied writes, so that they
-     * are not repeated.
+     * Fails with the rejection even if the status was written in another way, or with an outage that prevented that.
+     *
+     * @param repeated whether the entry's previous write was rejected too
      */
-    @GuardedBy("this")
-    private RemoteView stored = new RemoteView(false, null, null);
-
-    /** The tokens that were denied since the catalog was last read, by check ID. */
-    @GuardedBy("this")
-    private final Map<String, String> deniedTokens = new HashMap<>();
-
-    /** The same by service ID. */
-    @GuardedBy("this")
-    private final Map<String, String> deniedServiceTokens = new HashMap<>();
-
-    CatalogWriter(CatalogCalls catalog, SyncJournal journal, LocalState state) {
-        this.catalog = catalog;
-        this.journal = journal;
-        this.state = state;
-        this.requesters = state.requesters();
+    Reply<Nothing> write(SyncStep step, RemoteView stored, boolean repeated) {
+        return sendForRequester(step, stored)
+                .otherwise(cause -> step instanceof SyncStep.PushCheck(LocalCheck check) && !Outage.caused(cause)
+                        ? onRejected(check, stored, repeated, cause)
+                        : Reply.failed(cause));
     }
 
-    /** Starts over from entries that were just read. */
-    synchronized void reset(RemoteView read) {
-        stored = read.copy();
-        deniedTokens.clear();
-        deniedServiceTokens.clear();
-    }
-
-    /**
-     * Whether one of these entries was denied and has another token now. The servers may then accept what they denied
-     * before.
-     */
-    synchronized boolean hasNewToken(LocalSnapshot local, LocalChange change) {
-        for (String id : change.services()) {
-            String denied = deniedServiceTokens.get(id);
-            LocalService service = local.service(id);
-            if (denied != null && service != null && !service.token().equals(denied)) {
-                return true;
-            }
+    private Reply<Nothing> onRejected(LocalCheck check, RemoteView stored, boolean repeated, Throwable cause) {
+        Reply<Boolean> written = Reply.of(false);
+        for (Supplier<Reply<Nothing>> fallback : fallbacks(check, stored, AclDenial.of(cause) != null)) {
+            written = written.then(done -> done
+                    ? Reply.of(true)
+                    : fallback.get()
+                            .map(_ -> true)
+                            .otherwise(next -> Outage.caused(next) ? Reply.failed(next) : Reply.of(false)));
         }
-        for (String id : change.checks()) {
-            String denied = deniedTokens.get(id);
-            LocalCheck check = local.check(id);
-            if (denied != null && check != null && !check.token().equals(denied)) {
-                return true;
+        // An unknown error may be a passing one, which must not cost the instance its other checks and their sessions.
+        boolean lasting = repeated || ErrorCode.of(cause) != ErrorCode.OTHER;
+        return written.then(done -> {
+            if (done && check.isMaintenance()) {
+                return Reply.of(Nothing.INSTANCE);
             }
-        }
-        return false;
-    }
-
-    /** Fails with the ACL error if the step was denied, or with the error of a fallback that should be retried. */
-    Reply<Nothing> write(SyncStep step) {
-        if (removesNothing(step)) {
-            return Reply.of(Nothing.INSTANCE);
-        }
-        return sendForRequester(step).otherwise(cause -> {
-            if (ErrorCode.of(cause) == ErrorCode.STORE_FULL) {
-                return sendOnlyStatuses(checksOf(step)).then(done -> Reply.failed(cause));
-            }
-            if (AclDenial.of(cause) == null) {
-                return Reply.failed(cause);
-            }
-            recordDenial(step);
-            return step instanceof SyncStep.PushCheck(LocalCheck check) && check.isMaintenance()
-                    ? sendMaintenance(check, cause)
-                    : reportStatuses(checksOf(step)).then(done -> Reply.failed(cause));
+            return !done && lasting && hidesFailure(check, stored)
+                    ? withdraw(check, stored).then(_ -> Reply.failed(cause))
+                    : Reply.failed(cause);
         });
     }
 
-    private synchronized void recordDenial(SyncStep step) {
-        if (step instanceof SyncStep.PushService(LocalService service, var _)) {
-            deniedServiceTokens.put(service.id(), service.token());
+    /** Returns the other ways to get a rejected check's status into the catalog, best first. */
+    private List<Supplier<Reply<Nothing>>> fallbacks(LocalCheck check, RemoteView stored, boolean denied) {
+        LocalCheck update = statusUpdate(check, stored);
+        if (!denied) {
+            return update == null || differsOnlyInResult(check, stored)
+                    ? List.of()
+                    : List.of(() -> send(new SyncStep.PushCheck(update), stored));
         }
-        checksOf(step).forEach(check -> deniedTokens.put(check.id(), check.token()));
-    }
-
-    private Reply<Nothing> sendMaintenance(LocalCheck check, Throwable denial) {
-        if (check.check().serviceId().isEmpty()) {
-            return catalog.writeWithAgentToken(check.check()).map(done -> record(new SyncStep.PushCheck(check)));
-        }
+        List<Supplier<Reply<Nothing>>> fallbacks = new ArrayList<>();
         LocalService service = state.saved().service(check.check().serviceId());
-        return service == null
-                ? Reply.failed(denial)
-                : send(new SyncStep.PushCheck(
-                        new LocalCheck(check.check(), check.type(), service.token(), service.origin(), null)));
-    }
-
-    /** A full store rejects a larger definition, but accepts a new result for the stored one. */
-    private Reply<Nothing> sendOnlyStatuses(List<LocalCheck> checks) {
-        Reply<Nothing> all = Reply.of(Nothing.INSTANCE);
-        for (LocalCheck check : checks) {
-            LocalCheck update = statusUpdate(check);
-            if (update != null) {
-                all = all.then(done -> send(new SyncStep.PushCheck(update)));
-            }
+        if (update != null) {
+            fallbacks.add(() -> sendWithAgentToken(update, stored).map(done -> {
+                journal.syncedWithAgentToken(check.id());
+                return done;
+            }));
+        } else if (service == null && check.isMaintenance()) {
+            // Maintenance mode often outlasts the token of the operator who enabled it.
+            fallbacks.add(() -> sendWithAgentToken(check, stored));
         }
-        return all;
+        LocalCheck borrower = update == null && SyncPlan.mayUseServiceToken(check, stored) ? check : update;
+        if (borrower != null && service != null && !SyncPlan.hasSameToken(check, service)) {
+            LocalCheck lent = new LocalCheck(borrower.check(), check.type(), service.token(), service.origin(), null);
+            fallbacks.add(() -> send(new SyncStep.PushCheck(lent), stored));
+        }
+        return fallbacks;
     }
 
-    private synchronized boolean removesNothing(SyncStep step) {
-        return (step instanceof SyncStep.DropService(String service) && stored.service(service) == null)
-                || (step instanceof SyncStep.DropCheck(String check) && stored.check(check) == null);
+    private Reply<Nothing> sendWithAgentToken(LocalCheck check, RemoteView stored) {
+        return catalog.writeWithAgentToken(check.check()).map(_ -> record(new SyncStep.PushCheck(check), stored));
     }
 
-    private Reply<Nothing> send(SyncStep step) {
-        return catalog.write(step, null).map(done -> record(step));
+    private Reply<Nothing> send(SyncStep step, RemoteView stored) {
+        return catalog.write(step, null).map(_ -> record(step, stored));
     }
 
-    private Reply<Nothing> sendForRequester(SyncStep step) {
-        Requester requester = requesterOf(step);
+    private Reply<Nothing> sendForRequester(SyncStep step, RemoteView stored) {
+        Requester requester = requesterOf(step, stored);
         if (requester == null) {
-            return send(step);
+            return send(step, stored);
         }
         return catalog.write(step, requester)
-                .map(done -> record(step))
+                .map(_ -> record(step, stored))
                 .otherwise(cause -> AclDenial.of(cause) == null || step instanceof SyncStep.PushService
                         ? Reply.failed(cause)
-                        : send(step))
+                        : send(step, stored))
                 .map(done -> {
-                    requesters.written(SyncPlan.affectedBy(List.of(step)), requester);
+                    state.requesters().written(SyncPlan.affectedBy(List.of(step)), requester);
                     return done;
                 });
     }
 
-    private @Nullable Requester requesterOf(SyncStep step) {
+    private @Nullable Requester requesterOf(SyncStep step, RemoteView stored) {
+        Requesters requesters = state.requesters();
         return switch (step) {
             case SyncStep.PushNode() -> null;
             case SyncStep.PushService push ->
@@ -181,61 +133,33 @@ final class CatalogWriter {
                                 && (requester
                                                 .token()
                                                 .equals(catalog.tokenOf(check).current())
-                                        || differsOnlyInResult(check))
+                                        || differsOnlyInResult(check, stored))
                         ? requester
                         : null;
             }
         };
     }
 
-    private boolean differsOnlyInResult(LocalCheck check) {
-        LocalCheck update = statusUpdate(check);
+    private static boolean differsOnlyInResult(LocalCheck check, RemoteView stored) {
+        LocalCheck update = statusUpdate(check, stored);
         return update != null && CatalogComparison.ownFieldsExceptOutput(check.check(), update.check());
     }
 
-    private synchronized Nothing record(SyncStep step) {
+    private static Nothing record(SyncStep step, RemoteView stored) {
         stored.apply(step);
         return Nothing.INSTANCE;
-    }
-
-    private static List<LocalCheck> checksOf(SyncStep step) {
-        if (step instanceof SyncStep.PushService push) {
-            return push.checks();
-        }
-        return step instanceof SyncStep.PushCheck(LocalCheck check) ? List.of(check) : List.of();
-    }
-
-    private Reply<Nothing> reportStatuses(List<LocalCheck> checks) {
-        Reply<Nothing> all = Reply.of(Nothing.INSTANCE);
-        for (LocalCheck check : checks) {
-            all = all.then(done -> reportStatus(check));
-        }
-        return all;
-    }
-
-    private Reply<Nothing> reportStatus(LocalCheck local) {
-        LocalCheck update = statusUpdate(local);
-        if (update == null) {
-            return Reply.of(Nothing.INSTANCE);
-        }
-        return catalog.writeWithAgentToken(update.check())
-                .map(done -> {
-                    journal.syncedWithAgentToken(update.id());
-                    return record(new SyncStep.PushCheck(update));
-                })
-                .otherwise(cause -> AclDenial.of(cause) == null ? Reply.failed(cause) : withdraw(update.check()));
     }
 
     /**
      * Returns the catalog's check definition with the local result, or {@code null} unless the catalog has this check
      * with a different status.
      */
-    private synchronized @Nullable LocalCheck statusUpdate(LocalCheck local) {
+    private static @Nullable LocalCheck statusUpdate(LocalCheck local, RemoteView stored) {
         HealthCheck current = local.check();
         HealthCheck existing = stored.check(local.id());
         if (existing == null
                 || !existing.serviceId().equals(current.serviceId())
-                || !storedServiceName(existing).equals(current.serviceName())
+                || !storedServiceName(existing, stored).equals(current.serviceName())
                 || existing.status().equals(current.status())) {
             return null;
         }
@@ -244,18 +168,29 @@ final class CatalogWriter {
     }
 
     /** The catalog's check keeps the former name of a renamed service until the check is written again. */
-    @GuardedBy("this")
-    private String storedServiceName(HealthCheck check) {
+    private static String storedServiceName(HealthCheck check, RemoteView stored) {
         NodeService service = stored.service(check.serviceId());
         return service == null ? check.serviceName() : service.service();
     }
 
-    private Reply<Nothing> withdraw(HealthCheck check) {
-        if (!check.isCritical() || check.serviceId().isEmpty()) {
-            return Reply.of(Nothing.INSTANCE);
+    /** A check that the catalog lacks is critical from the start, which says nothing until it has a result. */
+    private static boolean hidesFailure(LocalCheck local, RemoteView stored) {
+        HealthCheck check = local.check();
+        NodeService service = stored.service(check.serviceId());
+        if (!check.isCritical() || service == null || SyncPlan.belongsToServers(service)) {
+            return false;
         }
-        return send(new SyncStep.DropService(check.serviceId())).map(done -> {
-            journal.withdrew(check.serviceId(), check.checkId());
+        HealthCheck existing = stored.check(local.id());
+        return existing != null && existing.serviceId().equals(check.serviceId())
+                ? !existing.isCritical()
+                : local.isMaintenance() || local.criticalSinceNanos() != null;
+    }
+
+    /** If this is rejected too, the check's next retry repeats it. */
+    private Reply<Nothing> withdraw(LocalCheck check, RemoteView stored) {
+        String serviceId = check.check().serviceId();
+        return send(new SyncStep.DropService(serviceId), stored).map(done -> {
+            journal.withdrew(serviceId, check.id());
             return done;
         });
     }

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Defers syncing checks whose only change is their output, by several minutes or until another change. A check's
- * first output is never deferred. Guarded by the lock of {@link AntiEntropy}.
+ * first output is never deferred. Guarded by the lock of {@link Reconciler}.
  */
 final class DeferredOutputs {
 

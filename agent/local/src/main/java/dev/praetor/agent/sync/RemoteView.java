@@ -3,10 +3,9 @@ package dev.praetor.agent.sync;
 import dev.praetor.agent.local.AssignedPorts;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
-import dev.praetor.agent.local.NodeIdentity;
 import dev.praetor.model.catalog.HealthCheck;
-import dev.praetor.model.catalog.Node;
 import dev.praetor.model.catalog.NodeService;
+import dev.praetor.state.table.Names;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,20 +18,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The catalog's entries for this node, as far as the agent knows: read from the catalog, then updated with each write.
- * Owned by {@link AntiEntropy}, whose lock guards it.
+ * Thread-safe, because the writes of a stage complete concurrently.
  */
 final class RemoteView {
 
     private boolean nodeInSync;
+    private boolean ownNode;
     private final Map<String, NodeService> services = new TreeMap<>();
     private final Map<String, HealthCheck> checks = new TreeMap<>();
     private final Map<String, Set<String>> checkIdsByService = new HashMap<>();
 
+    RemoteView(boolean nodeInSync, @Nullable List<NodeService> services, @Nullable List<HealthCheck> checks) {
+        this(nodeInSync, nodeInSync, services, checks);
+    }
+
     /**
      * @param nodeInSync whether the catalog's node entry matches the agent's
+     * @param ownNode whether the catalog has the node, and not under another agent's ID
      */
-    RemoteView(boolean nodeInSync, @Nullable List<NodeService> services, @Nullable List<HealthCheck> checks) {
+    RemoteView(
+            boolean nodeInSync,
+            boolean ownNode,
+            @Nullable List<NodeService> services,
+            @Nullable List<HealthCheck> checks) {
         this.nodeInSync = nodeInSync;
+        this.ownNode = ownNode;
         if (services != null) {
             services.forEach(this::put);
         }
@@ -41,48 +51,57 @@ final class RemoteView {
         }
     }
 
-    boolean isNodeInSync() {
+    synchronized boolean isNodeInSync() {
         return nodeInSync;
     }
 
-    Collection<String> serviceIds() {
-        return services.keySet();
+    synchronized Collection<String> serviceIds() {
+        return List.copyOf(services.keySet());
     }
 
-    Collection<String> checkIds() {
-        return checks.keySet();
+    synchronized Collection<String> checkIds() {
+        return List.copyOf(checks.keySet());
     }
 
-    @Nullable
-    NodeService service(String id) {
+    synchronized @Nullable NodeService service(String id) {
         return services.get(id);
     }
 
-    @Nullable
-    HealthCheck check(String id) {
+    synchronized @Nullable HealthCheck check(String id) {
         return checks.get(id);
     }
 
-    AssignedPorts ports() {
+    synchronized AssignedPorts ports() {
         return new AssignedPorts(
                 services.values().stream().collect(Collectors.toMap(NodeService::id, NodeService::port)),
                 checks.values().stream().collect(Collectors.toMap(HealthCheck::checkId, HealthCheck::exposedPort)));
     }
 
-    /** A copy that changes independently. */
-    RemoteView copy() {
-        return new RemoteView(nodeInSync, List.copyOf(services.values()), List.copyOf(checks.values()));
+    synchronized boolean hasOwnNode() {
+        return ownNode;
+    }
+
+    /** Returns whether writing a check with this ID would replace one. The catalog ignores the case of IDs. */
+    synchronized boolean hasCheckLike(String id) {
+        return checks.keySet().stream().anyMatch(other -> Names.same(id, other));
     }
 
     /** Applies a write that was made to the catalog. */
-    void apply(SyncStep step) {
+    synchronized void apply(SyncStep step) {
         switch (step) {
-            case SyncStep.PushNode() -> nodeInSync = true;
+            case SyncStep.PushNode() -> {
+                nodeInSync = true;
+                ownNode = true;
+            }
             case SyncStep.PushService(LocalService service, List<LocalCheck> includedChecks) -> {
                 put(service.service());
                 includedChecks.forEach(check -> put(check.check()));
             }
-            case SyncStep.PushCheck(LocalCheck check) -> put(check.check());
+            case SyncStep.PushCheck(LocalCheck check) -> {
+                // The catalog copies the name and tags of the stored service, which may be older than the local one.
+                NodeService owner = services.get(check.check().serviceId());
+                put((owner == null ? check : check.describing(owner)).check());
+            }
             case SyncStep.DropService(String id) -> removeService(id);
             case SyncStep.DropCheck(String id) -> removeCheck(id);
         }
@@ -119,15 +138,5 @@ final class RemoteView {
     private static @Nullable Set<String> without(Set<String> ids, String id) {
         ids.remove(id);
         return ids.isEmpty() ? null : ids;
-    }
-
-    /** Returns whether the catalog's node entry matches this node, ignoring locality as the catalog does. */
-    static boolean sameNode(@Nullable Node remote, NodeIdentity local) {
-        return remote != null
-                && remote.id().equals(local.id())
-                && remote.node().equals(local.name())
-                && remote.address().equals(local.address())
-                && CatalogComparison.sameMaps(remote.taggedAddresses(), local.taggedAddresses())
-                && CatalogComparison.sameMaps(remote.meta(), local.meta());
     }
 }

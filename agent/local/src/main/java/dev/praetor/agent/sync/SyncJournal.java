@@ -5,9 +5,6 @@ import dev.praetor.agent.acl.AclObserver;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
 import dev.praetor.agent.local.LocalSnapshot;
-import dev.praetor.base.reply.Outcome;
-import dev.praetor.protocol.Nothing;
-import java.util.HashSet;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,53 +23,36 @@ record SyncJournal(String nodeId, AclObserver observer) {
         if (!log.isDebugEnabled()) {
             return;
         }
-        Set<String> pushed = new HashSet<>();
-        plan.stages().forEach(stage -> stage.forEach(step -> pushed.add(name(step))));
-        if (!pushed.contains("node")) {
+        Set<Entry> outOfSync = plan.outOfSync();
+        if (!outOfSync.contains(Entry.NODE)) {
             log.debug("Node info in sync");
         }
         for (String id : local.services().keySet()) {
-            if (!pushed.contains("service " + id)) {
+            if (!outOfSync.contains(new Entry(Entry.Kind.SERVICE, id))) {
                 log.atDebug().addKeyValue("service", id).log("Service in sync");
             }
         }
         for (String id : local.checks().keySet()) {
-            if (!pushed.contains("check " + id)) {
+            if (!outOfSync.contains(Entry.ofCheck(id))) {
                 log.atDebug().addKeyValue("check", id).log("Check in sync");
             }
         }
     }
 
-    private static String name(SyncStep step) {
-        return switch (step) {
-            case SyncStep.PushNode() -> "node";
-            case SyncStep.PushService(LocalService service, var checks) -> "service " + service.id();
-            case SyncStep.PushCheck(LocalCheck check) -> "check " + check.id();
-            case SyncStep.DropService(String id) -> "service " + id;
-            case SyncStep.DropCheck(String id) -> "check " + id;
-        };
+    void readFailed(Throwable cause) {
+        LoggerFactory.getLogger("agent.anti_entropy")
+                .atError()
+                .addKeyValue("error", cause.getMessage())
+                .log("failed to sync remote state");
     }
 
-    /**
-     * Logs a write and returns whether it is settled: it succeeded, or ACLs denied it and a retry is pointless
-     * (semantics.md 6.5).
-     */
-    boolean written(SyncStep step, Outcome<Nothing> outcome) {
-        return switch (outcome) {
-            case Outcome.Success<Nothing> success -> {
-                succeeded(step);
-                yield true;
-            }
-            case Outcome.Failure<Nothing>(Throwable cause) -> {
-                AclDenial denial = AclDenial.of(cause);
-                if (denial == null) {
-                    log.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
-                } else {
-                    blocked(step, denial);
-                }
-                yield denial != null;
-            }
-        };
+    void failed(SyncStep step, Throwable cause) {
+        AclDenial denial = AclDenial.of(cause);
+        if (denial == null) {
+            log.atWarn().addKeyValue("error", cause.getMessage()).log("{} failed.", describe(step));
+        } else {
+            blocked(step, denial);
+        }
     }
 
     void syncedWithAgentToken(String checkId) {
@@ -86,11 +66,11 @@ record SyncJournal(String nodeId, AclObserver observer) {
         log.atError()
                 .addKeyValue("service", serviceId)
                 .addKeyValue("check", checkId)
-                .log("Removed a failing service from the catalog because no token may update its check."
-                        + " Register the service again with a valid token");
+                .log("Removed a failing service from the catalog because the servers reject its check."
+                        + " Run praetor doctor for the reason");
     }
 
-    private static void succeeded(SyncStep step) {
+    void succeeded(SyncStep step) {
         switch (step) {
             case SyncStep.PushNode() -> log.info("Synced node info");
             case SyncStep.PushService(LocalService service, var checks) ->

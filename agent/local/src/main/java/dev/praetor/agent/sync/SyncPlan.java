@@ -10,9 +10,11 @@ import dev.praetor.model.catalog.NodeService;
 import dev.praetor.model.catalog.OtherRole;
 import dev.praetor.model.catalog.ServicePolicy;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The writes that bring the catalog in sync with the agent (semantics.md section 6). Pure.
  *
- * @param stages run in order, each after the previous succeeded; the steps of a stage may run in parallel
+ * @param stages run in order, until one has a failure; the steps of a stage may run in parallel
  * @param deferred checks that differ only in output and may wait
+ * @param outOfSync the entries that need a write of their own, including those that must not be written now
  */
-record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
+record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred, Set<Entry> outOfSync) {
 
-    /** The servers' own service, which agents never register or deregister. */
     private static final String SERVERS_SERVICE = "consul";
 
     /** The check that the leader maintains from gossip. */
@@ -36,8 +38,45 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
      *
      * @param canDefer whether a check that differs only in output may be deferred
      * @param mustWrite whether a service must be written even though it appears to be in sync
+     * @param standing how earlier attempts at a step went
      */
-    record Rules(Predicate<String> canDefer, Predicate<LocalService> mustWrite) {}
+    record Rules(
+            Predicate<String> canDefer, Predicate<LocalService> mustWrite, Function<SyncStep, Standing> standing) {}
+
+    /** How earlier attempts at a write went. */
+    enum Standing {
+        FRESH,
+        /** Rejected, and due for a retry. */
+        DUE,
+        REJECTED,
+        /** Failed in this round because of an outage. */
+        UNSENT;
+
+        boolean mayWrite() {
+            return this == FRESH || this == DUE;
+        }
+    }
+
+    /** The leader registers each server, with metadata that tells it from a user's service with the same ID. */
+    static boolean belongsToServers(NodeService service) {
+        return service.id().equals(SERVERS_SERVICE)
+                && service.meta() != null
+                && service.meta().containsKey("raft_version");
+    }
+
+    /** Without an explicit token, the origin decides which agent token applies. */
+    static boolean hasSameToken(LocalCheck check, LocalService service) {
+        return check.token().equals(service.token())
+                && (!check.token().isEmpty() || check.origin() == service.origin());
+    }
+
+    /**
+     * Returns whether a service's token may add a check that has another token. It may do so to take its own instance
+     * out of discovery, but not to replace a check, which may be someone else's.
+     */
+    static boolean mayUseServiceToken(LocalCheck check, RemoteView remote) {
+        return check.isMaintenance() || (check.check().isCritical() && !remote.hasCheckLike(check.id()));
+    }
 
     boolean isEmpty() {
         return stages.isEmpty();
@@ -99,6 +138,10 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
         private final Set<String> differing = new TreeSet<>();
 
         private final Set<String> deferred = new TreeSet<>();
+        private final Set<Entry> outOfSync = new HashSet<>();
+
+        /** The services that differ, but are not written now. */
+        private final Set<String> heldServices = new HashSet<>();
 
         Comparison(LocalSnapshot local, RemoteView remote, Rules rules) {
             this.local = local;
@@ -107,7 +150,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
         }
 
         SyncPlan plan(LocalChange change) {
-            List<SyncStep> node = remote.isNodeInSync() ? List.of() : List.of(new SyncStep.PushNode());
+            List<SyncStep> node = remote.isNodeInSync() ? List.of() : writable(List.of(new SyncStep.PushNode()));
             // Changes are reported out of order, so a service and its checks must not depend on arriving together. The
             // catalog would copy the service's old tags into a check, or list a new instance without its checks.
             Set<String> serviceIds = new TreeSet<>(change.services());
@@ -119,17 +162,61 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                 }
             }
             serviceIds.forEach(id -> local.checksOf(id).forEach(check -> checkIds.add(check.id())));
+            serviceIds.forEach(this::holdIfFailed);
             checkIds.forEach(this::classify);
-            boolean addsInstance =
-                    serviceIds.stream().anyMatch(id -> local.service(id) != null && remote.service(id) == null);
-            List<SyncStep> nodeFailures = addsInstance ? nodeFailures(checkIds) : List.of();
+            List<String> added = serviceIds.stream()
+                    .filter(id -> local.service(id) != null && remote.service(id) == null && !heldServices.contains(id))
+                    .toList();
+            List<SyncStep> nodeFailures = added.isEmpty() ? List.of() : nodeFailures(checkIds);
+            if (nodeFailures.stream().anyMatch(step -> rules.standing().apply(step) == Standing.UNSENT)) {
+                heldServices.addAll(added);
+            }
             List<SyncStep> services = services(serviceIds);
             List<SyncStep> checks = checks(checkIds);
             return new SyncPlan(
-                    Stream.of(node, nodeFailures, services, checks)
+                    Stream.of(node, writable(nodeFailures), writable(services), writable(checks))
                             .filter(stage -> !stage.isEmpty())
                             .toList(),
-                    deferred);
+                    deferred,
+                    outOfSync);
+        }
+
+        private List<SyncStep> writable(List<SyncStep> steps) {
+            steps.forEach(step -> outOfSync.add(Entry.of(step)));
+            return steps.stream()
+                    .filter(step -> rules.standing().apply(step).mayWrite())
+                    .toList();
+        }
+
+        private void holdIfFailed(String id) {
+            LocalService service = local.service(id);
+            if (service == null || !needsWrite(service)) {
+                return;
+            }
+            SyncStep step = new SyncStep.PushService(service, List.of());
+            outOfSync.add(Entry.of(step));
+            if (!rules.standing().apply(step).mayWrite()) {
+                heldServices.add(id);
+            } else if (remote.service(id) == null) {
+                // A new instance must not appear without a failing check that needs its own write.
+                for (LocalCheck check : local.checksOf(id)) {
+                    if (check.check().isCritical()
+                            && !isIncluded(check, service)
+                            && !standingOf(check).mayWrite()) {
+                        outOfSync.add(Entry.ofCheck(check.id()));
+                        heldServices.add(id);
+                    }
+                }
+            }
+        }
+
+        private Standing standingOf(LocalCheck check) {
+            return rules.standing().apply(new SyncStep.PushCheck(check));
+        }
+
+        private boolean needsWrite(LocalService service) {
+            return service.central() != CentralStatus.PENDING
+                    && (differs(service) || rules.mustWrite().test(service));
         }
 
         /** These come before new instances, which would otherwise pass for a moment on a drained or failing node. */
@@ -165,7 +252,11 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             if (service != null && service.central() == CentralStatus.PENDING) {
                 return;
             }
-            if (existing == null || !CatalogComparison.checkExceptOutput(check.check(), existing)) {
+            // Until its service is written, the catalog keeps the old name and tags in a check.
+            if (existing == null
+                    || !(heldServices.contains(check.check().serviceId())
+                            ? CatalogComparison.ownFieldsExceptOutput(check.check(), existing)
+                            : CatalogComparison.checkExceptOutput(check.check(), existing))) {
                 differing.add(id);
             } else if (!check.check().output().equals(existing.output())) {
                 // The first output is sent at once. Without it, a check that starts critical would show no reason.
@@ -186,11 +277,10 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
                 LocalService service = local.service(id);
                 NodeService existing = remote.service(id);
                 if (service == null) {
-                    if (existing != null && !id.equals(SERVERS_SERVICE)) {
+                    if (existing != null && !belongsToServers(existing)) {
                         removals.add(new SyncStep.DropService(id));
                     }
-                } else if (service.central() != CentralStatus.PENDING
-                        && (differs(service) || rules.mustWrite().test(service))) {
+                } else if (needsWrite(service) && !heldServices.contains(id)) {
                     writes.add(new SyncStep.PushService(service, includedChecks(service)));
                 }
             }
@@ -198,22 +288,29 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             return writes;
         }
 
-        /** A new instance includes its maintenance mode, whoever enabled that, so that it never appears undrained. */
         private List<LocalCheck> includedChecks(LocalService service) {
             List<LocalCheck> serviceChecks = new ArrayList<>();
             for (LocalCheck check : local.checksOf(service.id())) {
-                boolean drainsNewInstance = check.isMaintenance() && remote.service(service.id()) == null;
-                if ((drainsNewInstance || hasSameToken(check, service)) && differing.remove(check.id())) {
+                if (isIncluded(check, service) && differing.remove(check.id())) {
                     serviceChecks.add(check);
                 }
             }
             return List.copyOf(serviceChecks);
         }
 
-        /** Without an explicit token, the origin decides which agent token applies. */
-        private static boolean hasSameToken(LocalCheck check, LocalService service) {
-            return check.token().equals(service.token())
-                    && (!check.token().isEmpty() || check.origin() == service.origin());
+        /**
+         * A new instance includes its failures and its maintenance mode, whoever registered them, so that it never
+         * appears healthy. An update leaves out a rejected check, which would make it fail too.
+         */
+        private boolean isIncluded(LocalCheck check, LocalService service) {
+            return remote.service(service.id()) == null
+                    ? hasSameToken(check, service) || mayUseServiceToken(check, remote)
+                    : hasSameToken(check, service) && standingOf(check) == Standing.FRESH;
+        }
+
+        private boolean waitsForService(LocalCheck check) {
+            String id = check.check().serviceId();
+            return heldServices.contains(id) && remote.service(id) == null;
         }
 
         private List<SyncStep> checks(Set<String> ids) {
@@ -222,7 +319,7 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
             for (String id : ids) {
                 LocalCheck check = local.check(id);
                 HealthCheck existing = remote.check(id);
-                if (check != null && differing.contains(id)) {
+                if (check != null && differing.contains(id) && !waitsForService(check)) {
                     writes.add(new SyncStep.PushCheck(check));
                 } else if (check == null && existing != null && shouldRemove(existing)) {
                     removals.add(new SyncStep.DropCheck(id));
@@ -234,9 +331,10 @@ record SyncPlan(List<List<SyncStep>> stages, Set<String> deferred) {
 
         /** The catalog removes checks with their service, and the agent must not remove the servers' own checks. */
         private boolean shouldRemove(HealthCheck check) {
-            String service = check.serviceId();
-            boolean removedWithService = remote.service(service) != null && local.service(service) == null;
-            return !check.checkId().equals(GOSSIP_CHECK) && (!removedWithService || service.equals(SERVERS_SERVICE));
+            NodeService owner = remote.service(check.serviceId());
+            boolean removedWithService =
+                    owner != null && local.service(check.serviceId()) == null && !belongsToServers(owner);
+            return !check.checkId().equals(GOSSIP_CHECK) && !removedWithService;
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.Set;
  * Resolves tag conflicts for services with {@code EnableTagOverride} (semantics.md 6.4). Tags changed on the agent are
  * synced to the catalog. After that, different tags in the catalog are an external override, which the agent adopts.
  *
- * <p>Owned by {@link AntiEntropy}, whose lock guards it.
+ * <p>Owned by {@link Reconciler}, whose lock guards it.
  */
 final class TagOverrides {
 

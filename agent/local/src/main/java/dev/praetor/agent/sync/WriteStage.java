@@ -42,8 +42,8 @@ final class WriteStage {
     /** Performs one write. */
     interface Writer {
 
-        /** Starts the write and reports once whether it is settled. Unsettled writes are retried later. */
-        void write(SyncStep step, Consumer<Boolean> settled);
+        /** Starts the write and reports once whether it succeeded. */
+        void write(SyncStep step, Consumer<Boolean> succeeded);
     }
 
     WriteStage(List<SyncStep> steps, Writer writer, CompletionListener end) {
@@ -83,10 +83,10 @@ final class WriteStage {
         return pending.remove();
     }
 
-    private void written(boolean settled) {
+    private void written(boolean succeeded) {
         synchronized (this) {
             inFlight--;
-            failed |= !settled;
+            failed |= !succeeded;
         }
         run();
     }

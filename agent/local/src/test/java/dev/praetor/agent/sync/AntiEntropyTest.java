@@ -110,6 +110,16 @@ class AntiEntropyTest {
     }
 
     @Test
+    void pushesANodeWhoseDatacenterWasRenamed() {
+        start();
+        writes();
+        catalog.node = NodeBuilder.from(catalog.node).datacenter("old").build();
+        timers.advance(Duration.ofMinutes(10));
+        assertThat(writes()).containsExactly("node");
+        assertThat(catalog.node.datacenter()).isEqualTo("dc1");
+    }
+
+    @Test
     void ignoresTheServicesOfANodeThatMatchedByItsIdPrefix() {
         catalog.node = new NodeBuilder().id("other-id").node("other").build();
         for (String id : List.of("web", "foreign")) {

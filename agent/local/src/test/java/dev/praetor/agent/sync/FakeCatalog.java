@@ -61,6 +61,14 @@ final class FakeCatalog implements Router {
     /** The tokens that no longer exist. */
     final Set<String> deletedTokens = new HashSet<>();
 
+    /** Returns the error for a registration, or an empty string to accept it. */
+    Function<RegisterRequest, String> rejection = _ -> "";
+
+    /** Runs after each accepted registration. */
+    Runnable onRegistered = () -> {};
+
+    int rejected;
+
     final List<Runnable> held = new ArrayList<>();
 
     @Nullable
@@ -134,6 +142,11 @@ final class FakeCatalog implements Router {
     }
 
     private Reply<? extends RpcResponse<?>> register(RegisterRequest request) {
+        String error = rejection.apply(request);
+        if (!error.isEmpty()) {
+            rejected++;
+            return Reply.failed(RpcException.received(error));
+        }
         if (!request.skipNodeUpdate()) {
             writes.add("node");
             node = new NodeBuilder()
@@ -158,6 +171,7 @@ final class FakeCatalog implements Router {
             writes.add("+check " + check.checkId() + " " + check.output());
             checks.put(check.checkId(), check);
         }
+        onRegistered.run();
         return of(Nothing.INSTANCE);
     }
 

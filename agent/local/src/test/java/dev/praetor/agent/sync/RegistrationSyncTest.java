@@ -258,7 +258,7 @@ class RegistrationSyncTest {
                 local.snapshot(),
                 before,
                 new LocalChange(Set.of(), Set.of("x")),
-                new SyncPlan.Rules(_ -> false, _ -> false));
+                new SyncPlan.Rules(_ -> false, _ -> false, _ -> SyncPlan.Standing.FRESH));
         assertThat(plan.stages().stream().flatMap(List::stream))
                 .containsExactly(new SyncStep.PushService(
                         local.snapshot().service("web"), local.snapshot().checksOf("web")));

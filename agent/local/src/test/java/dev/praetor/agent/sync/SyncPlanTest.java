@@ -57,7 +57,10 @@ class SyncPlanTest {
 
     private static SyncPlan comparison(LocalSnapshot local, RemoteView remote, Predicate<String> canDefer) {
         return SyncPlan.of(
-                local, remote, SyncPlan.everything(local, remote), new SyncPlan.Rules(canDefer, service -> false));
+                local,
+                remote,
+                SyncPlan.everything(local, remote),
+                new SyncPlan.Rules(canDefer, service -> false, _ -> SyncPlan.Standing.FRESH));
     }
 
     private static List<SyncStep> steps(LocalSnapshot local, RemoteView remote) {
@@ -137,12 +140,24 @@ class SyncPlanTest {
 
     @Test
     void removesUnknownEntriesExceptThoseOwnedByServers() {
-        NodeService consul =
-                new NodeServiceBuilder().id("consul").service("consul").build();
+        NodeService consul = new NodeServiceBuilder()
+                .id("consul")
+                .service("consul")
+                .meta(Map.of("raft_version", "3"))
+                .build();
         HealthCheck gossip = new HealthCheckBuilder().checkId("serfHealth").build();
         HealthCheck orphan = new HealthCheckBuilder().checkId("orphan").build();
         assertThat(steps(local(List.of(), List.of()), remote(List.of(consul, WEB), List.of(gossip, CHECK, orphan))))
                 .containsExactly(new SyncStep.DropService("web"), new SyncStep.DropCheck("orphan"));
+    }
+
+    @Test
+    void removesAUsersServiceWithTheServersId() {
+        NodeService consul =
+                new NodeServiceBuilder().id("consul").service("consul").build();
+        HealthCheck check = HealthCheckBuilder.from(CHECK).serviceId("consul").build();
+        assertThat(steps(local(List.of(), List.of()), remote(List.of(consul), List.of(check))))
+                .containsExactly(new SyncStep.DropService("consul"));
     }
 
     @Test
@@ -228,7 +243,7 @@ class SyncPlanTest {
                 local,
                 remote(List.of(), List.of()),
                 new LocalChange(Set.of("other"), Set.of()),
-                new SyncPlan.Rules(id -> true, service -> false));
+                new SyncPlan.Rules(id -> true, service -> false, _ -> SyncPlan.Standing.FRESH));
         assertThat(plan.affected()).isEqualTo(new LocalChange(Set.of("other"), Set.of()));
     }
 

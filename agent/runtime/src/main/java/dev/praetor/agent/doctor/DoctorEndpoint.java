@@ -11,6 +11,7 @@ import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
 import dev.praetor.agent.join.CredentialFiles;
+import dev.praetor.agent.local.RejectedEntry;
 import dev.praetor.agent.tls.AgentTls;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.JavaRuntime;
@@ -62,6 +63,7 @@ public record DoctorEndpoint(
         Timers timers,
         FeatureChecks features,
         TokenExpiryMonitor tokens,
+        Supplier<List<RejectedEntry>> rejected,
         AgentMesh mesh,
         MeshCertificates certificates) {
     private static final Duration SERVER_TIMEOUT = Duration.ofMillis(3500);
@@ -92,8 +94,8 @@ public record DoctorEndpoint(
                 new QueryOptionsBuilder().token(common.token(request)).build());
         Reply<List<Observation>> dns = optional(Reply.defer(features::dns));
         Reply<List<Observation>> peerings = optional(features.peerings(call.options(), common.caller(request)));
-        Reply<List<Observation>> proxies =
-                optional(Reply.defer(() -> guard.permissions(request)).then(this::checkMesh));
+        Reply<List<Observation>> services =
+                optional(Reply.defer(() -> guard.permissions(request)).then(this::checkServices));
         Reply<List<Observation>> ownTokens = optional(tokens.check());
         Reply<Permissions> token = within(TOKEN_TIMEOUT, Reply.defer(() -> guard.permissions(request)));
         return within(SERVER_TIMEOUT, api.router().call(RecoveryMethods.DOCTOR, call, common.caller(request)))
@@ -101,14 +103,23 @@ public record DoctorEndpoint(
                 .otherwise(cause -> withoutServers(token, guard, cause))
                 .then(servers -> dns.then(found -> peerings.map(more -> concat(found, more)))
                         .then(found -> ownTokens.map(more -> concat(found, more)))
-                        .then(found -> proxies.map(more -> concat(found, more)))
+                        .then(found -> services.map(more -> concat(found, more)))
                         .then(found -> Reply.by(Thread::startVirtualThread, () -> diagnose(servers, found))))
                 .map(findings -> Response.json(JsonLists.encode(findings, FindingCodec.INSTANCE)));
     }
 
-    private Reply<List<Observation>> checkMesh(Permissions granted) {
-        List<Observation> proxies = ProxyCheck.of(mesh.statuses(granted), mesh.localChecks(), mesh.wasTlsPortDialed());
-        return certificates.failingRenewals().map(leaves -> concat(proxies, LeafCheck.of(leaves, granted)));
+    private Reply<List<Observation>> checkServices(Permissions granted) {
+        List<Observation> local = concat(
+                RegistrationCheck.of(
+                        rejected.get(),
+                        name -> name.isEmpty()
+                                ? granted.allows(
+                                        Resource.NODE,
+                                        Access.READ,
+                                        config.node().name())
+                                : granted.allows(Resource.SERVICE, Access.READ, name)),
+                ProxyCheck.of(mesh.statuses(granted), mesh.localChecks(), mesh.wasTlsPortDialed()));
+        return certificates.failingRenewals().map(leaves -> concat(local, LeafCheck.of(leaves, granted)));
     }
 
     /** Omits a check that cannot run, such as without a leader, which has its own finding. */

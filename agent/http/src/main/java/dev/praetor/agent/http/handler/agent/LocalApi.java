@@ -6,6 +6,7 @@ import dev.praetor.agent.http.CommonParameters;
 import dev.praetor.agent.http.HttpError;
 import dev.praetor.agent.http.Request;
 import dev.praetor.agent.http.Response;
+import dev.praetor.agent.local.CatalogRejectedException;
 import dev.praetor.agent.local.Done;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalService;
@@ -41,7 +42,7 @@ public record LocalApi(
     static Reply<Response> emptyAfter(Reply<Done> done) {
         return done.map(nothing -> Response.empty())
                 .otherwise(cause -> Reply.failed(
-                        cause instanceof UncheckedIOException
+                        cause instanceof UncheckedIOException || cause instanceof CatalogRejectedException
                                 ? new HttpError(500, String.valueOf(cause.getMessage()))
                                 : cause));
     }

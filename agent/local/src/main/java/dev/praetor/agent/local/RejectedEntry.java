@@ -1,0 +1,9 @@
+package dev.praetor.agent.local;
+
+/**
+ * A definition of this agent that the catalog does not take.
+ *
+ * @param description such as {@code service web-1}
+ * @param serviceName the service that a caller must be able to read to see this; empty for the node and its checks
+ */
+public record RejectedEntry(String description, String serviceName, String reason) {}

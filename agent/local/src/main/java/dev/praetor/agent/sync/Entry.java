@@ -1,0 +1,42 @@
+package dev.praetor.agent.sync;
+
+import dev.praetor.agent.local.LocalChange;
+import dev.praetor.agent.local.LocalCheck;
+import java.util.Locale;
+
+/** Names the node, a service or a check: the unit that succeeds or fails on its own. */
+record Entry(Kind kind, String id) {
+
+    static final Entry NODE = new Entry(Kind.NODE, "");
+
+    enum Kind {
+        NODE,
+        SERVICE,
+        CHECK
+    }
+
+    static Entry of(SyncStep step) {
+        return switch (step) {
+            case SyncStep.PushNode() -> NODE;
+            case SyncStep.PushService push ->
+                new Entry(Kind.SERVICE, push.service().id());
+            case SyncStep.DropService(String id) -> new Entry(Kind.SERVICE, id);
+            case SyncStep.PushCheck(LocalCheck check) -> ofCheck(check.id());
+            case SyncStep.DropCheck(String id) -> ofCheck(id);
+        };
+    }
+
+    static Entry ofCheck(String id) {
+        return new Entry(Kind.CHECK, id);
+    }
+
+    /** The node is part of every comparison. */
+    boolean isIn(LocalChange change) {
+        return kind == Kind.NODE || (kind == Kind.SERVICE ? change.services() : change.checks()).contains(id);
+    }
+
+    @Override
+    public String toString() {
+        return kind == Kind.NODE ? "the node" : kind.name().toLowerCase(Locale.ROOT) + " " + id;
+    }
+}
