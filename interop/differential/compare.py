@@ -2,6 +2,7 @@
 
 import json
 import re
+from typing import NamedTuple
 
 VOLATILE = {
     "CreateTime",
@@ -24,6 +25,13 @@ UNORDERED_FIELDS = {"Upstreams"}
 # Any other key is a name that the sequence chose.
 FIELD = re.compile("(?!Web$|Db$)[A-Z][A-Za-z]+")
 ABSENT = "(absent)"
+
+
+class Mismatch(NamedTuple):
+    kind: str  # the path of a field, or the name of a check
+    ours: object
+    theirs: object
+    parents: tuple = ()  # the pairs of objects that enclose the values, outermost first
 
 
 def normalize(value, unordered):
@@ -82,41 +90,36 @@ def check_ids(items):
     return sorted(item.get("CheckID", "") if isinstance(item, dict) else "" for item in items)
 
 
-def mismatches(ours, theirs, path=""):
-    """Yields the path and both values of each mismatch. For lists that cannot be paired, yields the other items."""
+def mismatches(ours, theirs, path="", parents=()):
+    """Yields each mismatch. If two lists cannot be paired, its values are the items that the other list lacks."""
     if ours == theirs:
         return
     if isinstance(ours, dict) and isinstance(theirs, dict):
         for key in {**ours, **theirs}:
             inner = f"{path}.{key if FIELD.fullmatch(key) else '*'}" if path else key
-            yield from mismatches(ours.get(key, ABSENT), theirs.get(key, ABSENT), inner)
+            yield from mismatches(ours.get(key, ABSENT), theirs.get(key, ABSENT), inner, (*parents, (ours, theirs)))
     elif not isinstance(ours, list) or not isinstance(theirs, list):
-        yield path, ours, theirs
+        yield Mismatch(path, ours, theirs, parents)
     elif check_ids(ours) == check_ids(theirs):
         for pair in zip(ours, theirs, strict=True):
-            yield from mismatches(*pair, path)
+            yield from mismatches(*pair, path, parents)
     else:
-        yield path + "[]", [item for item in ours if item not in theirs], [item for item in theirs if item not in ours]
-
-
-def both(ours, theirs):
-    return f"praetor {json.dumps(ours)} | consul {json.dumps(theirs)}"
+        only_ours = [item for item in ours if item not in theirs]
+        yield Mismatch(path + "[]", only_ours, [item for item in theirs if item not in ours], parents)
 
 
 def compare(call, responses):
-    """Yields the kind and the detail of each difference between two responses."""
+    """Yields each mismatch between two responses."""
     ours, theirs = (view(call, response) for response in responses)
     if ours == theirs:
         return
     if ours["status"] != theirs["status"]:
-        yield f"status {ours['status']}/{theirs['status']}", both(ours["body"], theirs["body"])
-    elif view(call, responses[0], True) == view(call, responses[1], True):
-        path, *values = next(mismatches(ours, theirs))
-        yield path + " order", both(*values)
-    else:
-        for path, *values in mismatches(ours, theirs):
-            is_error = ours["status"] != 200 and path in ("body", "body.Errors.What")
-            yield "wording" if is_error else path, both(*values)
+        yield Mismatch(f"status {ours['status']}/{theirs['status']}", ours["body"], theirs["body"])
+        return
+    suffix = " order" if view(call, responses[0], True) == view(call, responses[1], True) else ""
+    for each in mismatches(ours, theirs):
+        is_error = ours["status"] != 200 and each.kind in ("body", "body.Errors.What")
+        yield each._replace(kind="wording" if is_error else each.kind + suffix)
 
 
 def indexed_objects(value, place=()):

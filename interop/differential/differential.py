@@ -59,13 +59,14 @@ def explore(clusters, accepted, options):
         listed.update(player.listed)
         if not difference:
             continue
+        repeats = new_player().play(*sequence) is not None
         # A periodic sync or a timeout can affect one cluster and not the other, but rarely twice.
-        if not new_player().play(*sequence):
+        if not repeats and not difference.breaks_guarantee:
             counts["not repeated"] += 1
             report(f"NOT REPEATED {name}", difference)
             continue
         counts["failed"] += 1
-        if difference.signature not in shrunk:
+        if repeats and difference.signature not in shrunk:
             shrunk.add(difference.signature)
             difference = shrink(lambda: new_player(patience=0.5), difference, options.shrink)
         report(f"FAILED {name}", difference)

@@ -2,19 +2,12 @@
 
 import collections
 from concurrent.futures import ThreadPoolExecutor
-from typing import NamedTuple
 
-from calls.base import Call
-from cluster import Cluster, ConsulReplaced
+from cluster import ConsulReplaced
 from compare import compare
+from difference import Difference
+from history import History
 from probe import Probe
-
-
-class Difference(NamedTuple):
-    signature: str  # the method, the endpoint and the kind of difference
-    detail: str
-    call: Call
-    writes: tuple  # the accepted writes before the call
 
 
 class Player:
@@ -24,12 +17,13 @@ class Player:
         self.counts = collections.Counter()
         self.listed = set()  # the reasons of the known differences that occurred
         self.writes = []
+        self.history = History()
         self.probes = []
 
     def play(self, steps, reads, watched=True):
         """Returns the first unlisted difference, or None. Reads that are not watched follow only the last step."""
         with ThreadPoolExecutor() as threads:
-            list(threads.map(Cluster.clear, self.clusters))
+            list(threads.map(lambda cluster: cluster.clear(), self.clusters))
         self.probes = [Probe(self, read, watched) for read in reads]
         try:
             return next(self.differences(steps, watched), None)
@@ -46,6 +40,7 @@ class Player:
         for write, reads in steps:
             if write.method in ("RESTORE", "SWAP"):
                 self.migrate(write)
+                self.history = History(*self.history.writes, write)
             else:
                 [responses] = self.send(write)
                 self.counts["calls"] += 1
@@ -55,6 +50,8 @@ class Player:
                     return  # a known difference, after which the states differ
                 if responses[0].status != 200:
                     continue
+                if ours:
+                    self.history = History(*self.history.writes, write)
             self.writes.append(write)
             if watched:
                 yield from self.read(self.probes + [Probe(self, read, False) for read in reads])
@@ -74,15 +71,24 @@ class Player:
         pending = [[cluster.api.begin(call) for cluster in self.clusters] for call in calls]
         return [[finish() for finish in pair] for pair in pending]
 
-    def unlisted(self, call, kinds_and_details):
+    def unlisted(self, call, mismatches):
         found = []
-        for kind, detail in kinds_and_details:
-            difference = Difference(f"{call.method} {call.label} {kind}", detail, call, tuple(self.writes))
+        for mismatch in mismatches:
+            difference = Difference(call, mismatch, tuple(self.writes), self.history, self.ours.runs_consul("client"))
             if known := next((each for each in self.known if each.covers(difference)), None):
                 self.listed.add(known.reason)
             else:
                 found.append(difference)
         return found
+
+    def syncs_in_background(self):
+        """Returns whether a write so far makes our agents update the catalog after their response."""
+        if any(write.method in ("RESTORE", "SWAP") for write in self.writes):
+            return True
+        labels = [write.label for write in self.writes]
+        return any(label.startswith("agent/") for label in labels) and (
+            self.ours.runs_consul("client") or any(label.startswith(("agent/reload", "config")) for label in labels)
+        )
 
     def migrate(self, call):
         self.counts["migrations"] += 1

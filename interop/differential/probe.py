@@ -4,12 +4,14 @@ import re
 import time
 
 from client import Watch
-from compare import both, compare, content, indexed_objects, mismatches, without_empty
+from compare import Mismatch, compare, content, indexed_objects, mismatches, view, without_empty
 
 # Consul serves these from tables that it updates at each write, and builds again at a restore.
 DERIVED = re.compile(
     r"gateway-services|service-topology|ui/services|(health|catalog)/(connect|ingress)|\.(connect|ingress)\.|usage"
 )
+# An agent's sync cannot change these results.
+NOT_SYNCED = re.compile(r"kv|acl/|config|connect/intentions|discovery-chain")
 
 
 class Probe:
@@ -33,8 +35,17 @@ class Probe:
         self.last = responses
         return found
 
+    def may_lag(self):
+        """Returns whether our result may still change after the last write has returned."""
+        call = self.call
+        if call.method == "DNS" or re.search(r"[?&]stale\b", call.path):
+            return True
+        if self.player.ours.runs_consul("server") and DERIVED.search(call.path):
+            return True
+        return self.player.syncs_in_background() and not NOT_SYNCED.match(call.label)
+
     def settle(self, responses):
-        """Repeats the read while the results differ, because some are shuffled and some lag behind a write."""
+        """Repeats the read while the results differ, because Consul's can lag behind a write, and some are shuffled."""
         deadline, pause = time.monotonic() + self.player.patience, 0.005
         may_rebuild = DERIVED.search(self.call.path)
         while (found := self.player.unlisted(self.call, compare(self.call, responses))) and time.monotonic() < deadline:
@@ -45,8 +56,12 @@ class Probe:
                 may_rebuild = False
                 self.player.rebuild_consul()
             before, [responses] = responses, self.player.send(self.call)
-            if rebuilds and content(before[1]) != content(responses[1]):
-                if stale := self.player.unlisted(self.call, [("stale-in-consul", found[0].detail)]):
+            late = next(mismatches(view(self.call, before[0], True), view(self.call, responses[0], True)), None)
+            if late and not self.may_lag():
+                stale = Mismatch("stale-read", {late.kind: late.ours, "later": late.theirs}, "(not compared)")
+                return responses, self.player.unlisted(self.call, [stale])
+            if rebuilds and not late and content(before[1]) != content(responses[1]):
+                if stale := self.player.unlisted(self.call, [Mismatch("stale-in-consul", "stays", "changes")]):
                     return responses, stale
         return responses, found
 
@@ -54,7 +69,7 @@ class Probe:
         if self.call.label == "kv" and not re.search("recurse|keys|raw", self.call.path):
             ours, theirs = (each.status != 200 or each.body[0]["ModifyIndex"] == each.index for each in responses)
             if theirs and not ours:
-                yield "header-is-not-ModifyIndex", f"{responses[0].index} for {responses[0].body}"
+                yield Mismatch("header-is-not-ModifyIndex", *[[each.index, each.body] for each in responses])
 
     def follow(self, responses):
         last = self.last
@@ -62,7 +77,7 @@ class Probe:
             self.watch(responses)
             return
         pairs = list(zip(last, responses, strict=True))
-        indexes = both(*[[old.index, new.index] for old, new in pairs])
+        indexes = [[old.index, new.index] for old, new in pairs]
         ours_rose, theirs_rose = (new.index > old.index for old, new in pairs)
         ours_fell, theirs_fell = (new.index < old.index for old, new in pairs)
         if content(last[0]) != content(responses[0]):
@@ -72,9 +87,9 @@ class Probe:
             else:
                 self.watch(responses)
                 if theirs_rose or not self.player.ours.runs_consul("server"):
-                    yield "index-stays", indexes
+                    yield Mismatch("index-stays", *indexes)
         elif ours_fell and not theirs_fell:
-            yield "index-falls", indexes
+            yield Mismatch("index-falls", *indexes)
         # After a known difference in the objects, their indexes differ too.
         if not any(compare(self.call, last)) and not any(compare(self.call, responses)):
             yield from self.compare_object_indexes(last, responses)
@@ -90,8 +105,11 @@ class Probe:
             )
             if ours_moved != theirs_moved:
                 same = without_empty(before[0][place]) == without_empty(after[0][place])
-                detail = " ".join(("unchanged" if same else "changed", *place[:-1]))
-                yield field + ("-moves" if ours_moved else "-stays"), detail
+                yield Mismatch(
+                    f"{field}-of-{'unchanged' if same else 'changed'}",
+                    *("moves" if moved else "stays" for moved in (ours_moved, theirs_moved)),
+                    ((after[0][place], after[1][place]),),
+                )
 
     def watch(self, responses):
         """Watches our cluster, and also Consul's if one of our agents is Consul, whose watches miss some changes."""
@@ -111,7 +129,7 @@ class Probe:
                 return
             if waited > self.player.patience:
                 self.watch(responses)
-                yield "watch-misses", "{}: the watch has {}, and a read {}".format(*stale)
+                yield Mismatch("watch-misses", {stale.kind: stale.ours, "in a read": stale.theirs}, "(not compared)")
                 return
             if waited > 0.2:  # a background sync may have changed the result again
                 [responses] = self.player.send(self.call)

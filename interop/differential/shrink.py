@@ -11,7 +11,7 @@ REQUIRED = ("Kind", "Name", "Node", "Verb", "Key", "Service", "LockDelay", "Addr
 def shrink(new_player, best, seconds):
     """Removes writes, and then their fields, as long as the difference remains."""
     deadline = time.monotonic() + seconds
-    watched = bool(re.search("[Ii]ndex-|watch-", best.signature))
+    watched = bool(re.search("[Ii]ndex-|watch-|stale-read", best.signature))
     reads, last = ([best.call], []) if best.call.method in ("GET", "DNS") else ([], [best.call])
 
     def attempt(writes):
