@@ -8,9 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,26 +20,25 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a normal exit, background descendants with their own output, such as a daemon started by a script, keep
  * running. Any that still hold the child's output a second later are killed, and the pipe is closed.
+ *
+ * <p>A program with pipes works for this process, and does not get the service manager's variables. One that inherits the
+ * streams, such as the job of {@code lock}, is the service itself, and keeps them.
  */
 public final class ChildProcess implements AutoCloseable {
 
     private static final Duration GRACE = Duration.ofSeconds(1);
-    private static final Duration TRACKING_INTERVAL = Duration.ofSeconds(1);
     private static final Backoff POLL = new Backoff(Duration.ofMillis(1), Duration.ofMillis(50));
 
     private final Process process;
 
-    /** Identifies the {@link ProcessFamily} of a program that has no process group of its own. */
-    private final @Nullable String marker;
+    /** Whether the program leads its own session and process group. */
+    private final boolean grouped;
 
     private final List<Transfer> transfers;
 
-    /** Descendants that were seen while waiting. After {@code sudo} or {@code env -i}, an orphan has no marker. */
-    private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
-
-    private ChildProcess(Process process, @Nullable String marker, List<Transfer> transfers) {
+    private ChildProcess(Process process, boolean grouped, List<Transfer> transfers) {
         this.process = process;
-        this.marker = marker;
+        this.grouped = grouped;
         this.transfers = transfers;
     }
 
@@ -87,19 +83,18 @@ public final class ChildProcess implements AutoCloseable {
             throw new IOException("exec: no command");
         }
         List<String> commandLine = shared ? command : Launcher.grouped(command);
-        ProcessBuilder builder = new ProcessBuilder(commandLine);
+        ProcessBuilder builder = Launcher.builder(commandLine);
+        if (streams instanceof ProcessStreams.Piped) {
+            ChildEnvironment.removeServiceManager(builder.environment());
+        }
         builder.environment().putAll(environment);
         Launcher.requireExecutable(command.getFirst(), builder.environment());
-        String marker = null;
-        if (commandLine.size() == command.size()) {
-            marker = UUID.randomUUID().toString();
-            builder.environment().put(ProcessFamily.MARKER, marker);
-        }
+        boolean grouped = commandLine.size() > command.size();
         try {
             return switch (streams) {
-                case ProcessStreams.Inherited inherited -> start(builder, marker, inherited);
-                case ProcessStreams.Piped piped when withNativePipes -> start(builder, marker, piped);
-                case ProcessStreams.Piped piped -> startWithStreams(builder, marker, piped);
+                case ProcessStreams.Inherited inherited -> start(builder, grouped, inherited);
+                case ProcessStreams.Piped piped when withNativePipes -> start(builder, grouped, piped);
+                case ProcessStreams.Piped piped -> startWithStreams(builder, grouped, piped);
             };
         } catch (IOException cause) {
             // The program exists, so only the cause explains this, for example with a limit on open files.
@@ -107,7 +102,7 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    private static ChildProcess start(ProcessBuilder builder, @Nullable String marker, ProcessStreams.Inherited streams)
+    private static ChildProcess start(ProcessBuilder builder, boolean grouped, ProcessStreams.Inherited streams)
             throws IOException {
         builder.redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT);
         if (streams.inheritInput()) {
@@ -115,11 +110,11 @@ public final class ChildProcess implements AutoCloseable {
         }
         Process process = builder.start();
         feed(process, streams.input());
-        return new ChildProcess(process, marker, List.of());
+        return new ChildProcess(process, grouped, List.of());
     }
 
-    private static ChildProcess startWithStreams(
-            ProcessBuilder builder, @Nullable String marker, ProcessStreams.Piped streams) throws IOException {
+    private static ChildProcess startWithStreams(ProcessBuilder builder, boolean grouped, ProcessStreams.Piped streams)
+            throws IOException {
         Process process = builder.redirectErrorStream(streams.isMerged()).start();
         feed(process, streams.input());
         List<Transfer> transfers = new ArrayList<>();
@@ -127,7 +122,7 @@ public final class ChildProcess implements AutoCloseable {
         if (!streams.isMerged()) {
             transfers.add(new Transfer.Output(new StreamPipe(process, process.getErrorStream()), streams.errors()));
         }
-        return new ChildProcess(process, marker, transfers);
+        return new ChildProcess(process, grouped, transfers);
     }
 
     /** Writes the input on its own thread, because a program may print before it reads, or never read. */
@@ -141,7 +136,7 @@ public final class ChildProcess implements AutoCloseable {
         });
     }
 
-    private static ChildProcess start(ProcessBuilder builder, @Nullable String marker, ProcessStreams.Piped streams)
+    private static ChildProcess start(ProcessBuilder builder, boolean grouped, ProcessStreams.Piped streams)
             throws IOException {
         List<NativePipe> pipes = new ArrayList<>();
         boolean started = false;
@@ -159,7 +154,7 @@ public final class ChildProcess implements AutoCloseable {
                 transfers.add(new Transfer.Output(errors, streams.errors()));
                 builder.redirectError(errors.childEnd());
             }
-            ChildProcess child = new ChildProcess(builder.start(), marker, transfers);
+            ChildProcess child = new ChildProcess(builder.start(), grouped, transfers);
             started = true;
             return child;
         } finally {
@@ -187,16 +182,8 @@ public final class ChildProcess implements AutoCloseable {
      * number for a signal.
      */
     public int await() throws InterruptedException {
-        while (!isGrouped() && process.isAlive() && !awaitExit(TRACKING_INTERVAL)) {
-            trackDescendants();
-        }
         awaitExitUntil(null);
         return process.exitValue();
-    }
-
-    void trackDescendants() {
-        descendants.removeIf(each -> !each.isAlive());
-        process.descendants().forEach(descendants::add);
     }
 
     /** Waits up to the given time for the program to exit and its output to drain. Returns whether it exited. */
@@ -231,10 +218,6 @@ public final class ChildProcess implements AutoCloseable {
         return moved;
     }
 
-    private boolean isGrouped() {
-        return marker == null;
-    }
-
     private boolean isDrained() {
         return transfers.stream().allMatch(Transfer::isDone);
     }
@@ -247,7 +230,7 @@ public final class ChildProcess implements AutoCloseable {
         while (!isDrained()) {
             boolean moved = pump();
             if (System.nanoTime() >= deadline) {
-                if (isGrouped()) {
+                if (grouped) {
                     SignalSender.toGroup("KILL", process.pid());
                 }
                 transfers.forEach(Transfer::close);
@@ -266,7 +249,7 @@ public final class ChildProcess implements AutoCloseable {
         if (!process.isAlive()) {
             return;
         }
-        if (isGrouped()) {
+        if (grouped) {
             SignalSender.toLeader(name, process.pid());
         } else {
             SignalSender.toTree(name, process.toHandle());
@@ -274,28 +257,12 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Sends signals, waits for the program and its descendants to exit, and kills those that remain after the grace
-     * period. That includes descendants that outlive the program, as the commands of a terminated shell can, even
-     * if the program has already exited.
+     * Returns the program together with the processes that it starts. Call it once, right after the start.
      *
-     * @return whether all exited by themselves
+     * @param subreaper null if this process is none
      */
-    public boolean stop(List<String> signals, Duration grace) {
-        long deadline = System.nanoTime() + grace.toNanos();
-        ProcessFamily family = new ProcessFamily(process.toHandle(), marker, descendants);
-        signals.forEach(family::signal);
-        try {
-            for (long polls = 1; System.nanoTime() - deadline < 0; polls++) {
-                if (!family.isRunning()) {
-                    return true;
-                }
-                Thread.sleep(POLL.exact(polls));
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        family.kill();
-        return false;
+    public ProcessFamily family(@Nullable Subreaper subreaper) {
+        return new ProcessFamily(process, subreaper);
     }
 
     /** Kills the program and its descendants. Its output can still be awaited. */
@@ -305,7 +272,7 @@ public final class ChildProcess implements AutoCloseable {
         }
         // Some descendants have their own process groups; `timeout` creates one, for example.
         SignalSender.toTree("KILL", process.toHandle());
-        if (isGrouped()) {
+        if (grouped) {
             SignalSender.toGroup("KILL", process.pid());
         }
         process.toHandle().destroyForcibly();

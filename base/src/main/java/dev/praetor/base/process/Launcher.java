@@ -37,6 +37,13 @@ final class Launcher {
         return command;
     }
 
+    /** Prepares a program with the environment that this process was started with. */
+    static ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        ChildEnvironment.restoreLocale(builder.environment());
+        return builder;
+    }
+
     /** Whether this process has a controlling terminal. */
     static boolean hasTerminal() {
         try (InputStream terminal = new FileInputStream("/dev/tty")) {

@@ -2,119 +2,113 @@ package dev.praetor.base.process;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.praetor.base.time.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program and its descendants while they are being stopped. A process is no longer a descendant once its parent has
- * exited, so members are remembered. On Linux, earlier orphans are found by their session. A program in our group shares
- * its session with unrelated processes, so its orphans must also have inherited its marker, an environment variable, or
- * have been seen as descendants. An orphan that has created its own session is a daemon, and no member. Not thread-safe.
+ * A program and the processes that it has started, for a caller that must know when all of them have exited. Only a
+ * {@link Subreaper} finds them all. Without one, a process whose parent exits before the first signal is missed. Not
+ * thread-safe.
  */
-final class ProcessFamily {
+public final class ProcessFamily {
 
-    static final String MARKER = "PRAETOR_CHILD_ID";
+    private static final Backoff POLL = new Backoff(Duration.ofMillis(1), Duration.ofMillis(50));
 
-    /** Another user's process cannot be killed, and may fork forever. */
-    private static final int MAX_KILL_ROUNDS = 10;
+    private final Process program;
+    private final @Nullable Subreaper subreaper;
 
-    private final long leader;
-    private final @Nullable String marker;
-    private final long session;
-    private final Set<ProcessHandle> members = new LinkedHashSet<>();
+    /** Without a subreaper, the members that have been seen, since the signals break up their tree. */
+    private final Set<ProcessHandle> seen = new LinkedHashSet<>();
+
+    ProcessFamily(Process program, @Nullable Subreaper subreaper) {
+        this.program = program;
+        this.subreaper = subreaper;
+        if (subreaper == null) {
+            seen.add(program.toHandle());
+        } else {
+            subreaper.reapAllBut(program);
+        }
+    }
 
     /**
-     * @param marker the value of {@link #MARKER}, or null if the program leads its own session and process group
-     * @param seen earlier descendants
+     * Signals each member once.
+     *
+     * @param name the signal name without its prefix, such as {@code TERM}
      */
-    ProcessFamily(ProcessHandle program, @Nullable String marker, Set<ProcessHandle> seen) {
-        this.leader = program.pid();
-        this.marker = marker;
-        session = marker == null ? leader : Status.of(ProcessHandle.current()).session();
-        members.add(program);
-        seen.stream().filter(each -> Status.of(each).session() == session).forEach(members::add);
-        program.descendants().forEach(members::add);
+    public void signal(String name) {
+        SignalSender.toEach(name, members());
     }
 
-    /** Signals each member once. Some have their own process groups; {@code timeout} creates one, for example. */
-    void signal(String name) {
-        refresh();
-        List<ProcessHandle> outsideGroup = members.stream()
-                .filter(member -> marker != null || Status.of(member).group() != leader)
-                .toList();
-        signalGroup(name);
-        SignalSender.toEach(name, outsideGroup);
+    /** Waits up to the given time, and returns whether all members have exited. */
+    public boolean awaitExit(Duration timeout) {
+        return await(timeout, () -> {});
     }
 
-    boolean isRunning() {
-        refresh();
-        return !members.isEmpty();
+    /**
+     * Kills all members, and returns whether they have exited in the given time. Another user's process cannot be
+     * killed, and neither can one that waits for a stalled disk.
+     */
+    public boolean kill(Duration timeout) {
+        // A member can fork between the search and its death.
+        return await(timeout, () -> signal("KILL"));
     }
 
-    /** Searches again after each round, because a member can fork between the search and its death. */
-    void kill() {
-        Set<ProcessHandle> killed = new LinkedHashSet<>();
-        for (int round = 0; round < MAX_KILL_ROUNDS; round++) {
-            refresh();
-            if (!killed.addAll(members)) {
-                break;
-            }
-            members.forEach(ProcessHandle::destroyForcibly);
-        }
-        signalGroup("KILL");
-    }
-
-    /** Also reaches a process that was forked just now. */
-    private void signalGroup(String name) {
-        if (marker == null) {
-            SignalSender.toGroup(name, leader);
-        }
-    }
-
-    /** Removes before it adds, so that it cannot miss the child of a member that forks and exits meanwhile. */
-    private void refresh() {
-        members.removeIf(member -> !member.isAlive() || Status.of(member).zombie());
-        ProcessHandle.allProcesses().filter(this::belongs).forEach(members::add);
-    }
-
-    private boolean belongs(ProcessHandle process) {
-        Status status = Status.of(process);
-        return !status.zombie()
-                && ((status.session() == session && (marker == null || hasMarker(process)))
-                        || process.parent().filter(members::contains).isPresent());
-    }
-
-    private boolean hasMarker(ProcessHandle process) {
-        return read(process, "environ").contains(MARKER + "=" + marker);
-    }
-
-    private static String read(ProcessHandle process, String file) {
+    private boolean await(Duration timeout, Runnable eachPoll) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        boolean interrupted = false;
         try {
-            return Files.readString(Path.of("/proc/" + process.pid(), file), ISO_8859_1);
-        } catch (IOException goneOrNotLinux) {
-            return "";
+            for (long polls = 1; isRunning(); polls++) {
+                eachPoll.run();
+                if (System.nanoTime() - deadline >= 0) {
+                    return false;
+                }
+                try {
+                    Thread.sleep(POLL.exact(polls));
+                } catch (InterruptedException deferred) {
+                    interrupted = true;
+                }
+            }
+            return true;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
+    }
+
+    private boolean isRunning() {
+        return subreaper == null ? !members().isEmpty() : program.isAlive() || subreaper.hasDescendants();
+    }
+
+    /** Returns the members that remain. */
+    public List<ProcessHandle> members() {
+        if (subreaper != null) {
+            return subreaper.descendants();
+        }
+        seen.removeIf(member -> !member.isAlive() || isZombie(member));
+        for (ProcessHandle member : List.copyOf(seen)) {
+            if (member.parent().filter(seen::contains).isEmpty()) {
+                member.descendants().forEach(seen::add);
+            }
+        }
+        return List.copyOf(seen);
     }
 
     /** The JDK counts a zombie as alive, and in a container without an init process, an orphan stays one forever. */
-    private record Status(boolean zombie, long group, long session) {
-
-        private static final Status UNKNOWN = new Status(false, -1, -1);
-
-        static Status of(ProcessHandle process) {
-            String stat = read(process, "stat");
-            // The name in parentheses is followed by the state, parent, group and session.
-            List<String> fields =
-                    List.of(stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", 5));
-            return fields.size() < 5
-                    ? UNKNOWN
-                    : new Status(
-                            fields.get(0).equals("Z"), Long.parseLong(fields.get(2)), Long.parseLong(fields.get(3)));
+    private static boolean isZombie(ProcessHandle process) {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + process.pid(), "stat"), ISO_8859_1);
+            // The state follows the name, which is in parentheses.
+            return stat.startsWith(") Z", stat.lastIndexOf(')'));
+        } catch (IOException goneOrNotLinux) {
+            return false;
         }
     }
 }

@@ -29,7 +29,7 @@ public final class Programs {
     public static String output(List<String> command, String input) throws IOException {
         Process process;
         try {
-            process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            process = Launcher.builder(command).redirectErrorStream(true).start();
         } catch (IOException e) {
             throw new IOException(GoExec.startFailure(command.getFirst()), e);
         }
@@ -52,7 +52,7 @@ public final class Programs {
 
     /** Starts a program whose output is discarded, and does not wait for it. */
     public static Process startSilently(List<String> command) throws IOException {
-        return new ProcessBuilder(command)
+        return Launcher.builder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -35,16 +35,19 @@ final class SignalSender {
     }
 
     static void toEach(String signal, List<ProcessHandle> processes) {
-        List<String> ids =
-                processes.stream().map(each -> Long.toString(each.pid())).toList();
-        if (ids.isEmpty() || send(KILL_EACH, signal, ids)) {
-            return;
-        }
-        // Without a shell, as on Windows, processes can only be stopped.
-        if (signal.equals("KILL")) {
-            processes.forEach(ProcessHandle::destroyForcibly);
-        } else if (signal.equals("TERM") || signal.equals("INT")) {
-            processes.forEach(ProcessHandle::destroy);
+        // These two need no new process, so they also work at the limit on processes.
+        switch (signal) {
+            case "KILL" -> processes.forEach(ProcessHandle::destroyForcibly);
+            case "TERM" -> processes.forEach(ProcessHandle::destroy);
+            default -> {
+                List<String> ids = processes.stream()
+                        .map(each -> Long.toString(each.pid()))
+                        .toList();
+                // Without a shell, as on Windows, processes can only be stopped.
+                if (!ids.isEmpty() && !send(KILL_EACH, signal, ids) && signal.equals("INT")) {
+                    processes.forEach(ProcessHandle::destroy);
+                }
+            }
         }
     }
 

@@ -53,34 +53,19 @@ class ChildProcessTest {
         assertThat(text()).isEqualTo("given\nyes\nwrong\n");
     }
 
-    /** The worker is a child, a child in another session, or already an orphan. */
+    /** The worker is a child, or a child in another session. Orphans need a subreaper, and so a process of its own. */
     @ParameterizedTest
-    @ValueSource(strings = {"sh -c \"$1\" &", "setsid sh -c \"$1\" &", "(sh -c \"$1\" &);"})
+    @ValueSource(strings = {"sh -c \"$1\" &", "setsid sh -c \"$1\" &"})
     @EnabledOnOs(OS.LINUX)
-    void stopKillsDescendantsThatOutliveTheProgram(String start, @TempDir Path directory) throws Exception {
+    void familyIncludesDescendantsThatOutliveTheProgram(String start, @TempDir Path directory) throws Exception {
         Path id = directory.resolve("id");
         try (ChildProcess process =
                 shell(start + " sleep 120", "", "trap '' TERM; echo $$ > " + id + "; exec sleep 120")) {
+            ProcessFamily family = process.family(null);
             await().ignoreExceptions().until(() -> isAlive(id));
-            assertThat(process.stop(List.of("TERM"), Duration.ofMillis(200))).isFalse();
-            await().until(() -> !isAlive(id));
-        }
-    }
-
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void stopKillsAnOrphanThatHasClearedItsEnvironment(@TempDir Path directory) throws Exception {
-        Path id = directory.resolve("id");
-        List<String> command =
-                List.of("/bin/sh", "-c", "env -i /bin/sh -c 'echo $$ > " + id + "; exec sleep 120'; true");
-        try (ChildProcess process =
-                ChildProcess.startInSameGroup(command, Map.of(), new ProcessStreams.Piped(new byte[0], (_, _) -> {}))) {
-            await().ignoreExceptions().until(() -> isAlive(id));
-            process.trackDescendants();
-            ProcessHandle.of(process.id()).orElseThrow().destroyForcibly();
-            process.await();
-            assertThat(isAlive(id)).isTrue();
-            process.stop(List.of("TERM"), Duration.ofMillis(200));
+            family.signal("TERM");
+            assertThat(family.awaitExit(Duration.ofMillis(200))).isFalse();
+            assertThat(family.kill(Duration.ofSeconds(60))).isTrue();
             await().until(() -> !isAlive(id));
         }
     }
@@ -89,12 +74,14 @@ class ChildProcessTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "timeout 120 ", "setsid "})
     @EnabledOnOs(OS.LINUX)
-    void stopLetsDescendantsFinishWithinTheGracePeriod(String wrapper, @TempDir Path directory) throws Exception {
+    void familyAwaitsDescendantsThatFinishAfterASignal(String wrapper, @TempDir Path directory) throws Exception {
         Path file = directory.resolve("state");
         String worker = "trap 'sleep 0.2; echo done > $0; exit' TERM; : > $0; while :; do sleep 0.05; done";
         try (ChildProcess process = shell(wrapper + "sh -c \"$1\" \"$2\" & wait", "", worker, file.toString())) {
             await().until(() -> Files.exists(file));
-            assertThat(process.stop(List.of("TERM"), Duration.ofSeconds(60))).isTrue();
+            ProcessFamily family = process.family(null);
+            family.signal("TERM");
+            assertThat(family.awaitExit(Duration.ofSeconds(60))).isTrue();
             assertThat(file).hasContent("done");
         }
     }

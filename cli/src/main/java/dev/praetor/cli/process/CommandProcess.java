@@ -2,7 +2,9 @@ package dev.praetor.cli.process;
 
 import dev.praetor.base.go.GoExec;
 import dev.praetor.base.process.ChildProcess;
+import dev.praetor.base.process.ProcessFamily;
 import dev.praetor.base.process.ProcessStreams;
+import dev.praetor.base.process.Subreaper;
 import dev.praetor.cli.terminal.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** A child process that writes to the command's output streams. One thread waits for it; any thread may signal it. */
 public final class CommandProcess implements AutoCloseable {
@@ -103,9 +106,9 @@ public final class CommandProcess implements AutoCloseable {
         process.signal(name);
     }
 
-    /** See {@link ChildProcess#stop}. */
-    public boolean stop(List<String> signals, Duration grace) {
-        return process.stop(signals, grace);
+    /** See {@link ChildProcess#family}. */
+    public ProcessFamily family(@Nullable Subreaper subreaper) {
+        return process.family(subreaper);
     }
 
     /** Kills the process and its descendants. */

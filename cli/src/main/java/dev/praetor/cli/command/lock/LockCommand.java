@@ -1,5 +1,6 @@
 package dev.praetor.cli.command.lock;
 
+import dev.praetor.base.process.Subreaper;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.base.time.SleepingTimers;
@@ -16,6 +17,7 @@ import dev.praetor.cli.process.CommandProcess;
 import dev.praetor.cli.process.Interruption;
 import dev.praetor.cli.process.SignalForwarder;
 import dev.praetor.cli.terminal.Terminal;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -79,17 +81,34 @@ public final class LockCommand implements Command {
         }
         CompletableFuture<String> interruption = Interruption.of(progress.terminal());
         SignalForwarder signals = SignalForwarder.of(progress.terminal(), interruption);
+        Subreaper subreaper = becomeSubreaper(progress.terminal());
         progress.print("Attempting lock acquisition");
         if (!acquire(lock, interruption, progress.terminal())) {
             return 1;
         }
         CommandProcess.Input input =
                 passInput.get() ? new CommandProcess.Input.Inherit() : new CommandProcess.Input.None();
-        int code = new LockedProcess(lock, interruption, signals, progress).run(child, shell.get(), input);
+        int code = new LockedProcess(lock, interruption, signals, progress).run(child, shell.get(), input, subreaper);
         if (!cleanUp(lock, progress)) {
             return 1;
         }
         return childExitCode.get() ? code : 0;
+    }
+
+    /** Returns null on other systems than Linux, and inside another program, which has children of its own. */
+    private static @Nullable Subreaper becomeSubreaper(Terminal terminal) {
+        if (!terminal.isProcess() || !Subreaper.isSupported()) {
+            return null;
+        }
+        try {
+            return Subreaper.become();
+        } catch (IOException e) {
+            terminal.error()
+                    .println("Warning: " + e.getMessage()
+                            + ", so the child's background processes may outlive the lock. Allow that call in"
+                            + " the sandbox.");
+            return null;
+        }
     }
 
     private String usageError(List<String> rest) {

@@ -2,6 +2,8 @@ package dev.praetor.cli.command.lock;
 
 import dev.praetor.base.go.GoDuration;
 import dev.praetor.base.go.GoExec;
+import dev.praetor.base.process.ProcessFamily;
+import dev.praetor.base.process.Subreaper;
 import dev.praetor.cli.command.RenewedSession;
 import dev.praetor.cli.process.CommandProcess;
 import dev.praetor.cli.process.SignalForwarder;
@@ -11,15 +13,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a child process while a lock is held. If the lock is lost or the command is interrupted, the child is
- * terminated, then killed after a grace period (cli.md section 2.2, row lock). Single-use; confined to the command's
- * thread.
+ * Runs a child process while a lock is held (cli.md section 2.2, row lock). Single-use; confined to the command's thread.
+ *
+ * <p>The <em>job</em> is the child and every process that it starts. If the lock is lost, the command is interrupted or a
+ * signal kills the child, the whole job is terminated, and killed after a grace period. No lock delay follows a release,
+ * so {@link #run} then returns only after the last of these processes has exited. If the child exits by itself, its
+ * background processes keep running, so that a script can start a daemon.
  */
 final class LockedProcess {
 
     private static final int FAILED = 2;
+
+    /** A signal to the process group may end a child that handles it before this process has run its own handler. */
+    private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
+
+    /** A process that still runs this long after SIGKILL is reported. */
+    private static final Duration KILL_PATIENCE = Duration.ofSeconds(2);
+
+    private static final int MAX_LISTED_SURVIVORS = 10;
 
     private final HeldLock lock;
     private final CompletableFuture<String> interruption;
@@ -43,7 +57,7 @@ final class LockedProcess {
     }
 
     /** Runs the child and waits for it. Returns 2 if it failed on its own or could not be started, and 0 otherwise. */
-    int run(List<String> arguments, boolean shell, CommandProcess.Input input) {
+    int run(List<String> arguments, boolean shell, CommandProcess.Input input, @Nullable Subreaper subreaper) {
         CompletableFuture<Void> loss = lock.monitor();
         progress.print("Starting handler");
         CommandProcess child;
@@ -54,19 +68,23 @@ final class LockedProcess {
             terminal.error().println("Error starting handler: " + e.getMessage());
             return FAILED;
         }
+        ProcessFamily job = child.family(subreaper);
         CompletableFuture<Integer> exit = awaitExit(child);
         CompletableFuture.anyOf(exit, interruption, loss).join();
         if (exit.isDone()) {
-            if (GoExec.isSignal(exit.join()) || interruption.isDone() || loss.isDone()) {
-                // A shell that was cut short leaves its commands running, and no lock delay follows a release.
-                child.stop(List.of("TERM"), lock.grace());
+            boolean killed = GoExec.isSignal(exit.join());
+            if (!killed && !interruption.isDone() && !loss.isDone()) {
+                job.awaitExit(SIGNAL_DELAY);
+            }
+            if ((killed || interruption.isDone() || loss.isDone()) && !stop(job, List.of("TERM"), lock.grace())) {
+                awaitSurvivors(job);
             }
             report(exit.join());
             progress.print("Child terminated, releasing lock");
             // A signal to the process group interrupts the command and ends the child at the same time.
             return exit.join() == 0 || (GoExec.isSignal(exit.join()) && interruption.isDone()) ? 0 : FAILED;
         }
-        terminate(child, interruption.getNow(""), exit);
+        terminate(child, job, interruption.getNow(""), exit);
         return 0;
     }
 
@@ -83,14 +101,14 @@ final class LockedProcess {
     }
 
     /** Stops the job on another thread, because printing blocks if the job has filled the pipe that both write to. */
-    private void terminate(CommandProcess child, String signal, CompletableFuture<Integer> exit) {
+    private void terminate(CommandProcess child, ProcessFamily job, String signal, CompletableFuture<Integer> exit) {
         // The original signal comes first, because the child may handle SIGINT differently.
         List<String> stopSignals =
                 signal.isEmpty() || signal.equals("TERM") ? List.of("TERM") : List.of(signal, "TERM");
         Duration grace = lock.grace();
         boolean overdue = lock.isOverdue();
         CompletableFuture<Boolean> stopped = CompletableFuture.supplyAsync(
-                () -> child.stop(stopSignals, grace), Thread.ofPlatform().name("child-stop")::start);
+                () -> stop(job, stopSignals, grace), Thread.ofPlatform().name("child-stop")::start);
         progress.print(signal.isEmpty() ? "Lock lost, killing child" : "Shutdown triggered, killing child");
         progress.print("Terminating child pid " + child.id());
         if (overdue) {
@@ -102,11 +120,42 @@ final class LockedProcess {
         if (!exited) {
             progress.print("Child did not exit after grace period of " + GoDuration.format(grace));
             progress.print("Killing child pid " + child.id());
+            awaitSurvivors(job);
         }
         report(exit.join());
         if (exited) {
             progress.print("Child terminated");
         }
+    }
+
+    /** Signals the job, kills what remains after the grace period, and returns whether that was unnecessary. */
+    private static boolean stop(ProcessFamily job, List<String> signals, Duration grace) {
+        long started = System.nanoTime();
+        signals.forEach(job::signal);
+        if (job.awaitExit(grace.minusNanos(System.nanoTime() - started))) {
+            return true;
+        }
+        job.kill(KILL_PATIENCE);
+        return false;
+    }
+
+    /** Waits without a time limit, while the session is still being renewed. */
+    private void awaitSurvivors(ProcessFamily job) {
+        if (job.awaitExit(Duration.ZERO)) {
+            return;
+        }
+        List<Long> ids = job.members().stream()
+                .limit(MAX_LISTED_SURVIVORS)
+                .map(ProcessHandle::pid)
+                .toList();
+        terminal.error()
+                .println("Waiting for processes that survived SIGKILL: " + ids
+                        + ". The lock is not released until they exit. If they belong to another user, stop"
+                        + " them as that user.");
+        boolean exited;
+        do {
+            exited = job.kill(KILL_PATIENCE);
+        } while (!exited);
     }
 
     private void report(int status) {

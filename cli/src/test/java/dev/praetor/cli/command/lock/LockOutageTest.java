@@ -64,15 +64,45 @@ final class LockOutageTest {
         await().until(() -> output().contains("working"));
     }
 
-    /** Makes a request fail until the command has repeated it. */
     private void failTwice(String request) {
-        agent.respond(request, 500, "No known Consul servers");
+        failTwice(request, 500, "No known Consul servers");
+    }
+
+    /** Makes a request fail until the command has repeated it. */
+    private void failTwice(String request, int status, String error) {
+        agent.respond(request, status, error);
         int before = agent.requests().size();
         await().until(() -> agent.requests().stream()
                         .skip(before)
                         .filter(each -> each.startsWith(request))
                         .count()
                 >= 2);
+    }
+
+    /** The clock stands still, so the command cannot be waiting for a renewal or a deadline. */
+    @Test
+    void stopsTheJobAsSoonAsTheKeyIsGone() {
+        agent.respond(READ, 500, "");
+        CompletableFuture<Integer> exit = begin("echo working; exec sleep 120");
+        grant();
+        agent.respond(READ, 404, "");
+        assertThat(exit).succeedsWithin(PATIENCE);
+        assertThat(output()).containsSubsequence("Lock lost, killing child", "signal: terminated", "Cleanup succeeded");
+    }
+
+    /** The timers do not run, so only the denials can end the lock. */
+    @Test
+    void stopsTheJobAfterFifteenSecondsOfDeniedReads() {
+        agent.respond(READ, 500, "");
+        CompletableFuture<Integer> exit = begin("echo working; exec sleep 120");
+        grant();
+        failTwice(READ, 403, "Permission denied");
+        clock.advance(Duration.ofMillis(14_999));
+        failTwice(READ, 403, "Permission denied");
+        assertThat(output()).doesNotContain("Lock lost");
+        clock.advance(Duration.ofMillis(1));
+        assertThat(exit).succeedsWithin(PATIENCE);
+        assertThat(output()).contains("Lock lost, killing child", "signal: terminated");
     }
 
     @Test
