@@ -1,5 +1,6 @@
 package dev.praetor.agent.start;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.praetor.base.socket.DatagramSocketFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends sd_notify(3) messages to {@code NOTIFY_SOCKET}, as systemd expects with {@code Type=notify}. Each message is
  * one datagram, sent synchronously. Failures never stop the agent. Does nothing if the variable is unset. Thread-safe.
+ *
+ * <p>A reload ends with the same message as the start, {@code READY=1}. So reloads are reported only while the agent is
+ * running: an earlier one would end the start too soon, and a later one would contradict {@code STOPPING=1}.
  */
 public final class ServiceManager {
 
@@ -32,7 +36,17 @@ public final class ServiceManager {
             ": read-only file system",
             ": no such file or directory");
 
+    private enum State {
+        STARTING,
+        RUNNING,
+        RELOADING,
+        STOPPING
+    }
+
     private final String socket;
+
+    @GuardedBy("this")
+    private State state = State.STARTING;
 
     private ServiceManager(String socket) {
         this.socket = socket;
@@ -44,19 +58,25 @@ public final class ServiceManager {
     }
 
     /** Reports that startup has finished. */
-    public void ready() {
-        send("READY=1");
+    public synchronized void ready() {
+        advance(State.STARTING, State.RUNNING, "READY=1");
     }
 
     /** Reports the start of a reload. {@link #reloaded} follows, even if the reload fails. */
-    public void reloading() {
+    public synchronized void reloading() {
         // System.nanoTime uses CLOCK_MONOTONIC, which systemd expects.
-        send("RELOADING=1\nMONOTONIC_USEC=" + TimeUnit.NANOSECONDS.toMicros(System.nanoTime()));
+        advance(
+                State.RUNNING,
+                State.RELOADING,
+                "RELOADING=1\nMONOTONIC_USEC=" + TimeUnit.NANOSECONDS.toMicros(System.nanoTime()));
     }
 
     /** Reports the end of a reload. {@code systemctl status} shows its error, if any, until the next one. */
-    public void reloaded(@Nullable String error) {
-        send("READY=1\nSTATUS=" + (error == null ? "" : "Reload failed: " + summary(error)));
+    public synchronized void reloaded(@Nullable String error) {
+        advance(
+                State.RELOADING,
+                State.RUNNING,
+                "READY=1\nSTATUS=" + (error == null ? "" : "Reload failed: " + summary(error)));
     }
 
     /** Reports the error that the agent exits with, for {@code systemctl status}. */
@@ -76,16 +96,25 @@ public final class ServiceManager {
     }
 
     /** Reports the start of the shutdown. */
-    public void stopping() {
+    public synchronized void stopping() {
+        state = State.STOPPING;
         send("STOPPING=1");
     }
 
-    private void send(String state) {
+    @GuardedBy("this")
+    private void advance(State from, State to, String message) {
+        if (state == from) {
+            state = to;
+            send(message);
+        }
+    }
+
+    private void send(String message) {
         if (socket.isEmpty()) {
             return;
         }
         try (DatagramSocketFile manager = DatagramSocketFile.connect(path())) {
-            manager.send(state.getBytes(StandardCharsets.UTF_8));
+            manager.send(message.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             log.atDebug().addKeyValue("error", e.getMessage()).log("systemd notify failed");
         } catch (InterruptedException e) {

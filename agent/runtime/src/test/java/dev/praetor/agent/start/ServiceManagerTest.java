@@ -71,6 +71,30 @@ class ServiceManagerTest {
     }
 
     @Test
+    void reportsReloadsOnlyBetweenTheStartAndTheShutdown() throws InterruptedException {
+        String socket = directory.resolve("notify").toString();
+        listen(socket);
+        ServiceManager manager = ServiceManager.of(Map.of("NOTIFY_SOCKET", socket));
+        manager.reloading();
+        manager.reloaded(null);
+        manager.reloading();
+        manager.ready();
+        manager.reloaded(null);
+        assertThat(next()).isEqualTo("READY=1");
+
+        manager.reloading();
+        manager.ready();
+        manager.stopping();
+        manager.reloaded(null);
+        manager.reloading();
+        manager.ready();
+        manager.failed("last");
+        assertThat(next()).startsWith("RELOADING=1");
+        assertThat(next()).isEqualTo("STOPPING=1");
+        assertThat(next()).startsWith("STATUS=Failed: last");
+    }
+
+    @Test
     void supportsAbstractSockets() throws InterruptedException {
         String name = "praetor-test-" + UUID.randomUUID();
         listen("\0" + name);
