@@ -84,6 +84,11 @@ public final class PraetorTag {
         return isSet(member) && BEFORE_080.matcher(buildOf(member)).matches();
     }
 
+    /** Whether the tags are those of Praetor 0.8.0 or later. */
+    public static boolean isAtLeast080(Map<String, String> tags) {
+        return !BEFORE_080.matcher(tags.getOrDefault(BUILD_TAG, "")).matches();
+    }
+
     public static boolean isSet(Member member) {
         return member.tag(TAG).equals(VALUE);
     }

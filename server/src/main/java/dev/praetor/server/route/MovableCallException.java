@@ -22,16 +22,21 @@ final class MovableCallException extends RuntimeException {
         this.error = error;
     }
 
-    /** Wraps the caller's error if the received error describes the server, and the call cannot take effect twice. */
-    static RuntimeException wrapIfMovable(RuntimeException error, RemoteException received, Method<?, ?> method) {
+    /**
+     * Wraps the caller's error if the received error describes the server, and the call cannot take effect twice.
+     *
+     * @param beforeWriting whether the server is known to report a limit only before it executes a write
+     */
+    static RuntimeException wrapIfMovable(
+            RuntimeException error, RemoteException received, Method<?, ?> method, boolean beforeWriting) {
         boolean repeatable = method.routing().repeatable();
         Obstacle obstacle = received.obstacle(repeatable);
-        return obstacle != null && (repeatable || hadNoEffect(method, obstacle))
+        return obstacle != null && (repeatable || hadNoEffect(method, obstacle, beforeWriting))
                 ? new MovableCallException(obstacle, error)
                 : error;
     }
 
-    private static boolean hadNoEffect(Method<?, ?> method, Obstacle obstacle) {
+    private static boolean hadNoEffect(Method<?, ?> method, Obstacle obstacle, boolean beforeWriting) {
         if (method.routing().kind() != Routing.Kind.LEADER) {
             // A keyring operation, for example, may have reached some datacenters.
             return false;
@@ -40,6 +45,7 @@ final class MovableCallException extends RuntimeException {
         // response.
         Object response = method.replyCodec().zero();
         return obstacle != Obstacle.BUSY
+                || beforeWriting
                 || response instanceof Nothing
                 || response instanceof Boolean
                 || response instanceof String;

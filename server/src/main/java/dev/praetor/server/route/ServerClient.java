@@ -249,7 +249,7 @@ public final class ServerClient {
             Outcome<RpcResponse<R>> result =
                     ticketed && outcome instanceof Outcome.Failure<byte[]>(CallFailedException failed) && failed.sent()
                             ? new Outcome.Failure<>(unknown(failed.getMessage()))
-                            : toOutcome(method, outcome);
+                            : toOutcome(server, method, outcome);
             if (outcome instanceof Outcome.Failure<byte[]>(Throwable cause)
                     && !(cause instanceof RemoteException rejected
                             && rejected.code() != ErrorCode.NO_LEADER
@@ -261,10 +261,10 @@ public final class ServerClient {
         return response;
     }
 
-    private <R> Outcome<RpcResponse<R>> toOutcome(Method<?, R> method, Outcome<byte[]> outcome) {
+    private <R> Outcome<RpcResponse<R>> toOutcome(ServerAddress server, Method<?, R> method, Outcome<byte[]> outcome) {
         return switch (outcome) {
             case Outcome.Success<byte[]>(byte[] body) -> decode(method, body);
-            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(method, cause));
+            case Outcome.Failure<byte[]>(Throwable cause) -> new Outcome.Failure<>(failure(server, method, cause));
         };
     }
 
@@ -291,10 +291,11 @@ public final class ServerClient {
                 : new RpcException(CALL_ERROR_PREFIX + "the request may have been applied: " + full.getMessage());
     }
 
-    private static RuntimeException failure(Method<?, ?> method, Throwable cause) {
+    private RuntimeException failure(ServerAddress server, Method<?, ?> method, Throwable cause) {
         return switch (cause) {
             case RemoteException rejected ->
-                MovableCallException.wrapIfMovable(remoteError(method, rejected), rejected, method);
+                MovableCallException.wrapIfMovable(
+                        remoteError(method, rejected), rejected, method, destination.rejectsOnlyBeforeWriting(server));
             case CallFailedException failed
             when !failed.sent() -> new TryAgainException(CONNECT_ERROR_PREFIX + failed.getMessage());
             case CallFailedException failed

@@ -23,6 +23,7 @@ import dev.praetor.protocol.Method;
 import dev.praetor.protocol.Router;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.RpcResponse;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.select.Network;
 import dev.praetor.rpc.select.ServerHealth;
@@ -80,7 +81,9 @@ class RejectedCallsTest {
                 "KVS.Apply | true | " + LIMITED,
                 "Session.Apply | true | " + LIMITED,
                 "Catalog.Register | true | " + LIMITED,
-                "Txn.Apply | false | " + LIMITED,
+                "Txn.Apply | true | " + LIMITED,
+                "ACL.TokenSet | true | " + LIMITED,
+                "Internal.KeyringOperation | false | " + LIMITED,
                 "KVS.Get | false | rpc error making call: " + LIMITED,
                 "KVS.Apply | false | rate limit exceeded for operation that can only be performed by the leader",
                 "KVS.Get | true | RPC rate limit exceeded",
@@ -109,6 +112,32 @@ class RejectedCallsTest {
         assertThat(outcomes).containsExactly(moves ? "ok" : "rpc error making call: " + error);
         assertThat(receiversOf(method)).hasSize(moves ? 2 : 1).doesNotHaveDuplicates();
         assertThat(agent.health.server()).as("its own probe succeeds").isEqualTo(first);
+    }
+
+    /** Without gossip, an agent cannot tell which server is behind an address, so every server's release counts. */
+    @ParameterizedTest
+    @CsvSource({
+        "gossip, 0.8.0+a, 0.7.0+a, true",
+        "gossip, 0.10.0+a, 0.8.0+a, true",
+        "gossip, 0.7.0+a, 0.8.0+a, false",
+        "gossip, '', 0.8.0+a, false",
+        "heartbeats, 0.8.0+a, 0.9.0+a, true",
+        "heartbeats, 0.7.0+a, 0.8.0+a, false",
+        "heartbeats, 0.8.0+a, 0.7.0+a, false"
+    })
+    void aLimitMovesATransactionUnlessTheServerMayHaveAppliedIt(
+            String kind, String build, String others, boolean moves) {
+        servers.alive().forEach(server -> servers.install(server.rpcAddress(), others));
+        servers.install(first, build);
+        Agent subject = kind.equals("gossip") ? agent : servers.agentWithoutGossip(Seed.VALUE);
+        ServerAddress limited = subject.health.server();
+        servers.inject(limited, Fault.RATE_LIMITED);
+        send(subject.router, TxnMethods.APPLY);
+        send(subject.router, KvMethods.APPLY);
+        advance(100);
+
+        assertThat(outcomes).containsExactlyInAnyOrder(moves ? "ok" : "rpc error making call: " + LIMITED, "ok");
+        assertThat(receiversOf("Txn.Apply")).hasSize(moves ? 2 : 1).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest

@@ -7,7 +7,9 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Backoff;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
+import dev.praetor.gossip.cluster.PraetorTag;
 import dev.praetor.model.error.ErrorCode;
+import dev.praetor.model.heartbeat.AdvertisedServer;
 import dev.praetor.model.heartbeat.AgentDetails;
 import dev.praetor.model.heartbeat.EventCursor;
 import dev.praetor.model.heartbeat.HeartbeatRequest;
@@ -118,6 +120,9 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
 
     /** Whether no server responded in the last round, not even with an error. */
     private volatile boolean unreachable;
+
+    /** Whether every server runs 0.8.0 or later. An address, such as a load balancer's, may lead to any of them. */
+    private volatile boolean allAtLeast080;
 
     private volatile List<InetSocketAddress> learned = List.of();
     private volatile List<InetSocketAddress> configured = List.of();
@@ -301,6 +306,11 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
         rounds = 0;
         reason = "";
         lastResponse = response;
+        List<AdvertisedServer> servers = response.servers();
+        if (servers != null) {
+            allAtLeast080 = !servers.isEmpty()
+                    && servers.stream().allMatch(each -> each.tags() != null && PraetorTag.isAtLeast080(each.tags()));
+        }
         timings = new HeartbeatTimings(response.timeout());
         lastResponseAt = transport.clock().nanoTime();
         firstResponseAt = firstResponseAt == null ? lastResponseAt : firstResponseAt;
@@ -419,6 +429,11 @@ public final class HeartbeatSender implements ServerChoice, AutoCloseable {
     @Override
     public boolean isLoadBalancer(ServerAddress server) {
         return !learned.contains(server.address());
+    }
+
+    @Override
+    public boolean rejectsOnlyBeforeWriting(ServerAddress server) {
+        return allAtLeast080;
     }
 
     @Override
