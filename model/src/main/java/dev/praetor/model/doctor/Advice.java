@@ -265,6 +265,10 @@ public record Advice(Situation situation) {
             case NO_BACKUP ->
                 write("Set snapshot_agent { embedded = true } and a destination on a server, and run there: praetor"
                         + " reload");
+            case BACKUP_KEYS_UNLISTED ->
+                write("Keep the private keys of these recipients. Put the recipients that you want in the"
+                        + " snapshot_agent block of a server that has all the cluster's settings in its files, and"
+                        + " run there: praetor reload -adopt");
             case BACKUP_OVERDUE ->
                 "Check snapshot_agent.backup_destinations; meanwhile run: praetor snapshot save -stale FILE";
             case BACKUP_SERVER_UNREADY ->

@@ -72,6 +72,8 @@ public enum Problem {
     CONSUL_SERVERS_IN_USE("migration", "warn"),
     CONSUL_SERVERS_REMAIN("migration", "warn"),
     AGENTLESS_SUSPENDED("settings", "warn"),
+    /** Precedes the next ones, whose first advice would delete the new keys. */
+    BACKUP_KEYS_UNLISTED("backup", "warn"),
     SETTINGS_DIFFER("settings", "warn"),
     SETTING_OVERRIDDEN("settings", "warn"),
     SETTING_NOT_RESTORED("settings", "warn"),

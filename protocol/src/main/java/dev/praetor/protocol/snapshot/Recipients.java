@@ -25,6 +25,8 @@ public record Recipients(List<String> keys) {
     /** The library's header must fit in 64 KiB, and each key takes about 100 bytes. */
     private static final int MAX_KEYS = 256;
 
+    private static final int X25519_LENGTH = 62;
+
     /** @throws IllegalArgumentException if a key is unusable; the message never quotes a private key */
     public Recipients {
         keys = keys.stream().map(String::strip).toList();
@@ -52,6 +54,12 @@ public record Recipients(List<String> keys) {
     private static String problem(String key) {
         if (key.toUpperCase(Locale.ROOT).contains("AGE-SECRET-KEY-")) {
             return "is a private key; use its public key, which age-keygen -y prints";
+        }
+        // Bech32 data has no 1, so a second one ends a plugin's name, as in age1yubikey1... A mistyped X25519 key
+        // may contain one too.
+        if (key.length() > X25519_LENGTH + 2 && key.matches("age1[a-z0-9._+-]{1,32}1[a-z0-9]{40,}")) {
+            return "is for an age plugin or another key type, which Praetor does not support; use the age1... key that"
+                    + " age-keygen prints";
         }
         return key.matches("age1[a-z0-9]{0,70}")
                 ? "(\"" + key + "\") is not a valid X25519 public key; check it for typos"

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * The result of saving one snapshot to one destination.
@@ -31,10 +32,13 @@ public record BackupAttempt(boolean saved, String error) {
         } catch (IOException | RuntimeException failure) {
             return failed(destination, false, "failed to save the snapshot: " + describe(failure));
         }
-        LOG.atInfo()
-                .addKeyValue("destination", destination.name())
-                .addKeyValue("name", name)
-                .log("Saved snapshot");
+        LoggingEventBuilder saved =
+                LOG.atInfo().addKeyValue("destination", destination.name()).addKeyValue("name", name);
+        if (!plan.recipients().isEmpty()) {
+            saved = saved.addKeyValue(
+                    "recipients", String.join(",", plan.recipients().keys()));
+        }
+        saved.log("Saved snapshot");
         try {
             if (plan.retain() > 0) {
                 for (String expired : SnapshotNames.expired(destination.list(), name, plan.retain())) {

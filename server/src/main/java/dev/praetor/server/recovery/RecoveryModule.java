@@ -26,6 +26,7 @@ import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.server.admission.PrefixLedger;
 import dev.praetor.server.backup.BackupModule;
 import dev.praetor.server.cluster.ServerLinks;
+import dev.praetor.server.clustersettings.BackupRecipients;
 import dev.praetor.server.clustersettings.SettingsModule;
 import dev.praetor.server.endpoint.Responses;
 import dev.praetor.server.join.ClusterCaReport;
@@ -311,6 +312,7 @@ public final class RecoveryModule implements ServerModule {
                         position,
                         survey,
                         BackupTable.list(context.consensus().snapshot()),
+                        BackupRecipients.of(context.consensus().snapshot()),
                         servers::name,
                         superseded,
                         now)

@@ -12,6 +12,7 @@ import dev.praetor.model.recovery.RecoveryPlan;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.model.recovery.VoterState;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.server.clustersettings.BackupRecipients;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ record ServerChecks(
         RaftPosition local,
         StatusSurvey survey,
         List<BackupReport> backups,
+        BackupRecipients recipients,
         UnaryOperator<String> names,
         boolean superseded,
         Instant now) {
@@ -226,13 +228,17 @@ record ServerChecks(
     }
 
     private List<Observation> backup() {
+        List<Observation> found = new ArrayList<>(List.of(savedSnapshots()));
         List<String> unready = unreadyForBackups();
-        return unready.isEmpty()
-                ? List.of(savedSnapshots())
-                : List.of(
-                        savedSnapshots(),
-                        Problem.BACKUP_SERVER_UNREADY.observed(
-                                "Not every server could save snapshots as the leader: " + String.join("; ", unready)));
+        if (!unready.isEmpty()) {
+            found.add(Problem.BACKUP_SERVER_UNREADY.observed(
+                    "Not every server could save snapshots as the leader: " + String.join("; ", unready)));
+        }
+        if (!recipients.keys().isEmpty() && !recipients.listed()) {
+            found.add(Problem.BACKUP_KEYS_UNLISTED.observed(
+                    "No server's files have the recipients that snapshots are encrypted to: " + recipients.describe()));
+        }
+        return found;
     }
 
     private Observation savedSnapshots() {
@@ -251,7 +257,12 @@ record ServerChecks(
             }
         }
         return overdue.isEmpty()
-                ? Observation.ok("backup", "Every destination has a recent snapshot")
+                ? Observation.ok(
+                        "backup",
+                        "Every destination has a recent snapshot"
+                                + (recipients.keys().isEmpty()
+                                        ? ""
+                                        : ". The servers encrypt to " + recipients.describe()))
                 : Problem.BACKUP_OVERDUE.observed("Snapshots are overdue: " + String.join("; ", overdue));
     }
 }

@@ -15,6 +15,7 @@ import dev.praetor.model.doctor.Situation;
 import dev.praetor.model.recovery.RaftPosition;
 import dev.praetor.model.recovery.ServerStatus;
 import dev.praetor.server.StorageReports;
+import dev.praetor.server.clustersettings.BackupRecipients;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ class ServerChecksTest {
     private final List<BackupReport> backups = new ArrayList<>();
 
     private List<Observation> observe(RaftPosition position, boolean superseded) {
-        return new ServerChecks(position, survey.build(), backups, name -> name, superseded, NOW).findings();
+        return new ServerChecks(position, survey.build(), backups, BackupRecipients.NONE, name -> name, superseded, NOW)
+                .findings();
     }
 
     private String level(String id) {

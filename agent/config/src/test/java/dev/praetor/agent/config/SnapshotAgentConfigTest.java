@@ -145,6 +145,9 @@ class SnapshotAgentConfigTest {
         snapshot { recipients = [] }      | snapshot.recipients must be a list of one or more strings
         snapshot { recipients = [""] }    | snapshot.recipients is invalid: key 1 is not an X25519 public key; use the age1... key that age-keygen prints
         snapshot { recipients = ["age1x"] } | snapshot.recipients is invalid: key 1 ("age1x") is not a valid X25519 public key; check it for typos
+        snapshot { recipients = ["age1yubikey1qwt50d05nh5vutpdzmlg5wn80xq5negm4uj9ghv0snvdd3yysf5yw3rhl3t"] } | snapshot.recipients is invalid: key 1 is for an age plugin or another key type, which Praetor does not support; use the age1... key that age-keygen prints
+        snapshot { recipients = ["age1tpm1qg86fn5esp30u9h6jy6zvu9gcsvnac09vn8jzjxt8s3qtlcv5h2x287wm36"] } | snapshot.recipients is invalid: key 1 is for an age plugin or another key type, which Praetor does not support; use the age1... key that age-keygen prints
+        snapshot { recipients = ["age1x39yzk9654cp267nu07h21ne5wmg2vpnl7qgtkugk7pasxtc4exs9x55ud"] } | snapshot.recipients is invalid: key 1 ("age1x39yzk9654cp267nu07h21ne5wmg2vpnl7qgtkugk7pasxtc4exs9x55ud") is not a valid X25519 public key; check it for typos
         snapshot { recipients = ["AGE-SECRET-KEY-1X"] } | snapshot.recipients is invalid: key 1 is a private key; use its public key, which age-keygen -y prints
         local_storage = "/b"              | local_storage must be a block
         google_storage { bucket = "b" }   | google_storage is not supported; use local_storage or aws_storage
