@@ -69,6 +69,9 @@ final class ClusterEffects implements Effects {
 
     private volatile String token = "";
 
+    /** Whether requests are held, so that nothing may be written to Consul. */
+    private volatile boolean paused;
+
     /** Immutable, so keeping it for the final check adds nothing to the pause. */
     private volatile @Nullable StateSnapshot stateAtCut;
 
@@ -120,6 +123,7 @@ final class ClusterEffects implements Effects {
     /** Forgets the token, and undoes the operation's temporary changes in the background. Idempotent. */
     void finish() {
         token = "";
+        paused = false;
         stateAtCut = null;
         log.finish();
         Runnable restore = peers.end();
@@ -196,7 +200,7 @@ final class ClusterEffects implements Effects {
         } catch (InterruptedException abandoned) {
             throw Replies.interrupted();
         }
-        try (Download download = consul.snapshot(membership.locate(server), token)) {
+        try (Download download = snapshot(server)) {
             if (download.index() >= minIndex) {
                 cluster.restore(term, download.archive());
                 copyCheck.require();
@@ -204,10 +208,16 @@ final class ClusterEffects implements Effects {
             }
             return download.index();
         } catch (IOException failure) {
-            throw copyCheck.explain(failure, () -> consul.snapshot(membership.locate(server), token));
+            throw copyCheck.explain(failure, () -> snapshot(server));
         } finally {
             copying.unlock();
         }
+    }
+
+    private Download snapshot(ConsulServerLog server) throws IOException {
+        return paused
+                ? consul.snapshot(membership.locate(server), token)
+                : consul.snapshotWhileLeading(membership.locate(server), token);
     }
 
     @Override
@@ -246,6 +256,7 @@ final class ClusterEffects implements Effects {
 
     @Override
     public void hold() throws IOException {
+        paused = true;
         cluster.hold(term);
         peers.confirm();
     }
@@ -253,6 +264,7 @@ final class ClusterEffects implements Effects {
     @Override
     public void release() throws IOException {
         cluster.release(term);
+        paused = false;
     }
 
     @Override
@@ -287,7 +299,7 @@ final class ClusterEffects implements Effects {
 
         @Override
         public Download download(ConsulServerLog server) throws IOException {
-            return consul.snapshot(membership.locate(server), token);
+            return snapshot(server);
         }
     }
 }

@@ -1,15 +1,22 @@
 package dev.praetor.migration.standby;
 
+import dev.praetor.base.Bytes;
 import dev.praetor.gossip.Pool;
 import dev.praetor.gossip.cluster.PraetorTag;
+import dev.praetor.model.kv.DirEntryBuilder;
 import dev.praetor.model.operator.RaftServer;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QuerySourceCodec;
+import dev.praetor.model.request.WriteRequest;
 import dev.praetor.model.snapshot.SnapshotRequest;
 import dev.praetor.model.snapshot.SnapshotRequestBuilder;
+import dev.praetor.model.txn.TxnKVOp;
+import dev.praetor.model.txn.TxnOp;
+import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.OperatorMethods;
+import dev.praetor.protocol.TxnMethods;
 import dev.praetor.rpc.CallFailedException;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.rpc.SnapshotExchange;
@@ -22,7 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** The Consul servers of this datacenter. Calls block and are never retried. Thread-safe. */
+/** The Consul servers of this datacenter. Calls block, and a failed one is not repeated. Thread-safe. */
 public final class ConsulServers {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -67,6 +74,17 @@ public final class ConsulServers {
         var request = new DCSpecificRequest(datacenter, null, QuerySourceCodec.ZERO, "", options);
         return Objects.requireNonNullElse(
                 query(server, OperatorMethods.RAFT_GET_CONFIGURATION, request).servers(), List.of());
+    }
+
+    /** Like {@link #snapshot}, but first adds an entry to Consul's log if the server needs one. Consul must have a leader. */
+    public Download snapshotWhileLeading(ServerAddress server, String token) throws IOException {
+        // Consul logs even a transaction that only checks a key. Its result does not matter.
+        TxnKVOp check = new TxnKVOp(
+                "check-not-exists",
+                new DirEntryBuilder().key(Bytes.of("praetor/migration")).build());
+        TxnRequest harmless =
+                new TxnRequest(datacenter, List.of(new TxnOp(check, null, null, null, null)), new WriteRequest(token));
+        return SnapshotRetries.take(() -> snapshot(server, token), () -> query(server, TxnMethods.APPLY, harmless));
     }
 
     /** Requests a snapshot of the server's own state, and returns once the server has taken it. */
