@@ -6,6 +6,7 @@ import dev.praetor.base.time.Clock;
 import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.NotLeaderException;
+import dev.praetor.model.connect.CAConfiguration;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.history.Author;
 import dev.praetor.model.snapshot.SnapshotRequest;
@@ -30,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -185,14 +187,14 @@ public final class LocalSnapshots implements SnapshotService {
 
     private void propose(IncomingSnapshot incoming, RestoreProposals proposals) throws IOException {
         String id = UUID.randomUUID().toString();
-        // Clients of the snapshot's cluster may have seen indexes beyond the snapshot, so skip those.
-        boolean skipIndexes = incoming.isFromAnotherCluster(consensus);
+        boolean rebuild = incoming.isFromAnotherCluster(consensus);
+        UnaryOperator<CAConfiguration> admitCa =
+                ca -> credentials.admitRestored(ca, CaTables.config(consensus.snapshot()));
         try {
-            incoming.read(state -> proposals.restore(new RestoreSteps(
-                    id,
-                    state,
-                    skipIndexes,
-                    ca -> credentials.admitRestored(ca, CaTables.config(consensus.snapshot())))));
+            incoming.read(state -> proposals.restore(
+                    rebuild
+                            ? RestoreSteps.forRebuild(id, state, RebuildIndex.at(clock.wallMillis()), admitCa)
+                            : new RestoreSteps(id, state, false, admitCa)));
         } catch (IOException e) {
             throw new IOException(RAFT_ERROR + e.getMessage(), e);
         }

@@ -7,6 +7,7 @@ import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
+import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.consensus.CommitListener;
 import dev.praetor.consensus.Consensus;
@@ -53,6 +54,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -78,11 +80,16 @@ class LocalSnapshotsTest {
 
     private final SleepingTimers timers = new SleepingTimers("timers");
     private final AtomicInteger replaced = new AtomicInteger();
+    private Clock clock = Clock.SYSTEM;
     private Consensus consensus;
     private SnapshotService snapshots;
 
     @BeforeEach
     void start() {
+        start("a");
+    }
+
+    private void start(String server) {
         CommitListener listener = new CommitListener() {
             @Override
             public void committed(StateSnapshot snapshot, ChangeSet changes) {}
@@ -93,7 +100,7 @@ class LocalSnapshotsTest {
             }
         };
         consensus = LocalConsensus.singleNode(
-                new Member("a", "127.0.0.1:8300", true), new StateMachine(10), listener, Clock.SYSTEM, timers);
+                new Member(server, "127.0.0.1:8300", true), new StateMachine(10), listener, Clock.SYSTEM, timers);
         snapshots = service(Long.MAX_VALUE, 0);
     }
 
@@ -104,7 +111,7 @@ class LocalSnapshotsTest {
         LocalSnapshots local = new LocalSnapshots(
                 consensus,
                 index -> new QueryMeta(index, Duration.ZERO, true, "", false, 0, false),
-                Clock.SYSTEM,
+                clock,
                 task -> Thread.ofPlatform().daemon().start(task),
                 Runnable::run,
                 new SnapshotSettings(directory.resolve("restore"), maxStateBytes, minFreeBytes, 2),
@@ -145,6 +152,36 @@ class LocalSnapshotsTest {
         assertThat(temporaryFiles()).isZero();
         put("c", "3");
         assertThat(keys()).isEqualTo("a=1 b=2 c=3 ");
+    }
+
+    /** An operator tries a snapshot again, then a newer one, and then one whose own history has been rebuilt. */
+    @Test
+    void eachRebuildContinuesAboveTheEarlierOnes() throws Exception {
+        put("a", "old");
+        byte[] older = bytes(await(snapshots.save(SAVE)));
+        put("a", "new");
+        byte[] newer = bytes(await(snapshots.save(SAVE)));
+        Instant time = Instant.parse("2027-01-01T00:00:00Z");
+        long highest = 0;
+        for (byte[] archive : List.of(newer, older, older, newer)) {
+            time = time.plusSeconds(1);
+            assertThat(rebuild(archive, time)).isGreaterThan(highest);
+            for (int write = 0; write < 10; write++) {
+                put("a", "lost " + write);
+            }
+            highest = consensus.snapshot().index();
+        }
+        byte[] rebuilt = bytes(await(snapshots.save(SAVE)));
+        assertThat(rebuild(rebuilt, Instant.EPOCH) - highest).isBetween(100_000_000L, 100_000_010L);
+        assertThat(rebuild(older, Instant.parse("9999-01-01T00:00:00Z"))).isBetween(highest, 1L << 53);
+    }
+
+    private long rebuild(byte[] archive, Instant time) throws Exception {
+        consensus.close();
+        clock = new ManualClock(time.toEpochMilli());
+        start("server of " + time);
+        restore(archive);
+        return consensus.snapshot().index();
     }
 
     @Test

@@ -64,12 +64,12 @@ final class RecordReader implements RecordFormat.Target {
         }
     }
 
-    /** Returns a valid header with its index raised. */
-    static byte[] raiseIndex(byte[] header, long increase) {
+    /** Returns a valid header with its index raised by {@code increase}, and at least to {@code minimum}. */
+    static byte[] raiseIndex(byte[] header, long increase, long minimum) {
         MsgpackReader in = new MsgpackReader(header);
         @Unsigned long lastIndex = in.beginStruct(HEADER) && in.nextField() >= 0 ? in.uint64() : 0;
         MsgpackWriter raised = new MsgpackWriter();
-        StateStreamWriter.writeHeader(Math.min(lastIndex + increase, MAX_INDEX), raised);
+        StateStreamWriter.writeHeader(Math.min(Math.max(lastIndex + increase, minimum), MAX_INDEX), raised);
         return raised.toByteArray();
     }
 

@@ -35,6 +35,7 @@ public final class RestoreSteps {
     /** The records that follow the snapshot's own; null until those have been read. */
     private @Nullable ArrayDeque<byte[]> additions;
 
+    private long minIndex;
     private long sequence;
     private long keys;
     private byte @Nullable [] lookahead;
@@ -57,6 +58,19 @@ public final class RestoreSteps {
         this.skipIndexes = skipIndexes;
         this.id = id;
         this.state = new StateStream(state);
+    }
+
+    /**
+     * Returns the steps that restore another cluster's snapshot, whose clients may have seen later indexes. The first step
+     * carries the resulting index, so every release applies it in the same way.
+     *
+     * @param minIndex the lowest index to continue from
+     */
+    public static RestoreSteps forRebuild(
+            String id, InputStream state, long minIndex, UnaryOperator<CAConfiguration> admitCa) {
+        RestoreSteps steps = new RestoreSteps(id, state, true, admitCa);
+        steps.minIndex = minIndex;
+        return steps;
     }
 
     /** Returns the steps that copy a running Consul cluster's state, whose rows keep their indexes. */
@@ -93,7 +107,7 @@ public final class RestoreSteps {
             byte[] header = state.header();
             add(
                     RestoreRequest.BEGIN,
-                    skipIndexes ? RecordReader.raiseIndex(header, RestoreRequest.SKIPPED_INDEXES) : header);
+                    skipIndexes ? RecordReader.raiseIndex(header, RestoreRequest.SKIPPED_INDEXES, minIndex) : header);
             lookahead = nextRecord();
             return;
         }
