@@ -10,6 +10,9 @@ import java.util.random.RandomGenerator;
  * <p>A loop can fail in two ways. It spins if its queries do not block, so an index of 0 becomes 1, and a query that
  * returns early with the same index is followed by a pause. It misses changes if its index is ahead of the servers',
  * as after a restore, so it reads the current state again after a lower index or a failure.
+ *
+ * <p>A loop may also limit its rate. That interval counts from the start of a blocking query, not from its response. So
+ * a query that has blocked for long enough is repeated at once, and only frequent changes are delayed.
  */
 public final class QueryPacing {
 
@@ -39,13 +42,18 @@ public final class QueryPacing {
         return failures;
     }
 
-    /** Records a response that took {@code elapsed}, and returns a delay of at least {@code minDelay}. */
-    public Duration responded(long returned, Duration elapsed, Duration minDelay) {
+    /**
+     * Records a response that took {@code elapsed}, and returns the delay before the next query.
+     *
+     * @param minInterval the minimum time from the start of one blocking query to the start of the next
+     */
+    public Duration responded(long returned, Duration elapsed, Duration minInterval) {
         long sent = index;
         index = nextIndex(sent, returned);
         failures = 0;
+        Duration delay = sent != 0 && elapsed.compareTo(minInterval) < 0 ? minInterval.minus(elapsed) : Duration.ZERO;
         boolean early = index == sent && elapsed.compareTo(SAME_INDEX_INTERVAL) < 0;
-        return early && minDelay.compareTo(SAME_INDEX_INTERVAL) < 0 ? SAME_INDEX_INTERVAL : minDelay;
+        return early && delay.compareTo(SAME_INDEX_INTERVAL) < 0 ? SAME_INDEX_INTERVAL : delay;
     }
 
     /** Records a failure, resets the index, and returns the delay before the retry. */

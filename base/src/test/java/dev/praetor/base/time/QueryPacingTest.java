@@ -25,10 +25,26 @@ class QueryPacingTest {
 
     @Test
     void pausesOnlyIfAQueryReturnsEarlyWithTheSameIndex() {
-        assertThat(pacing.responded(5, SHORT, SHORT)).isEqualTo(SHORT);
+        assertThat(pacing.responded(5, SHORT, SHORT)).isZero();
         assertThat(pacing.responded(5, SHORT, SHORT)).hasSeconds(1);
-        assertThat(pacing.responded(5, SHORT, LONG)).isEqualTo(LONG);
-        assertThat(pacing.responded(5, LONG, SHORT)).isEqualTo(SHORT);
+        assertThat(pacing.responded(5, SHORT, LONG)).isEqualTo(LONG.minus(SHORT));
+        assertThat(pacing.responded(5, LONG, SHORT)).isZero();
+    }
+
+    @Test
+    void delaysNeitherTheFirstBlockingQueryNorTheOneAfterALoneChange() {
+        assertThat(pacing.responded(5, Duration.ZERO, SHORT)).isZero();
+        assertThat(pacing.responded(6, LONG, SHORT)).isZero();
+    }
+
+    @Test
+    void keepsBlockingQueriesApartUnderChurn() {
+        pacing.responded(1, Duration.ZERO, SHORT);
+        for (long index = 2; index < 1000; index++) {
+            Duration elapsed = Duration.ofNanos(random.nextLong(2 * SHORT.toNanos()));
+            Duration untilNextStart = elapsed.plus(pacing.responded(index, elapsed, SHORT));
+            assertThat(untilNextStart).isEqualTo(elapsed.compareTo(SHORT) < 0 ? SHORT : elapsed);
+        }
     }
 
     @Test

@@ -42,7 +42,7 @@ final class InputWatch<R, T> implements Watch {
     private static final Duration UNKNOWN_METHOD_INTERVAL = Duration.ofMinutes(5);
 
     /** Limits the cost of an index that keeps moving while the value stays the same. */
-    private static final Duration AFTER_IRRELEVANT_CHANGE = Duration.ofMillis(50);
+    private static final Duration IRRELEVANT_CHANGE_INTERVAL = Duration.ofMillis(50);
 
     /** How long a proxy waits for an input that may come from another datacenter. A silent one returns no error. */
     static final Duration REMOTE_DEADLINE = Duration.ofSeconds(3);
@@ -159,7 +159,7 @@ final class InputWatch<R, T> implements Watch {
         }
         long returned = query.index().applyAsLong(response);
         boolean irrelevant = !changed && returned != pacing.index();
-        sendAfter(pacing.responded(returned, took, irrelevant ? AFTER_IRRELEVANT_CHANGE : Duration.ZERO));
+        sendAfter(pacing.responded(returned, took, irrelevant ? IRRELEVANT_CHANGE_INTERVAL : Duration.ZERO));
     }
 
     private void failed(Throwable cause, String token) {

@@ -82,6 +82,28 @@ class InputWatchTest {
     }
 
     @Test
+    void pausesOnlyAfterFrequentIrrelevantChanges() throws Exception {
+        List<PendingReply<String>> replies = new ArrayList<>();
+        start(new InputQuery<>(
+                _ -> {
+                    replies.add(new PendingReply<>());
+                    return replies.getLast();
+                },
+                Long::parseLong,
+                _ -> Result.of("unchanged"),
+                InputQueries.SOME_PATIENCE));
+        replies.getLast().succeed("1");
+        timers.advance(Duration.ofMinutes(1));
+
+        replies.getLast().succeed("2");
+        assertThat(replies).hasSize(3);
+        replies.getLast().succeed("3");
+        assertThat(replies).hasSize(3);
+        timers.advance(Duration.ofMillis(50));
+        assertThat(replies).hasSize(4);
+    }
+
+    @Test
     void aSlowLocalInputKeepsLoading() throws Exception {
         start(InputQueries.SOME_PATIENCE);
         timers.advance(Duration.ofMinutes(1));

@@ -85,7 +85,7 @@ public final class BlockingQueryLoop<R> implements AutoCloseable {
     /**
      * Creates a loop that is idle until {@link #begin}.
      *
-     * @param minInterval the minimum delay from a response to the next query
+     * @param minInterval the minimum time from the start of one blocking query to the start of the next
      */
     public BlockingQueryLoop(
             Subject<R> subject,

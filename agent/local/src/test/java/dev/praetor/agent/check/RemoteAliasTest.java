@@ -111,6 +111,24 @@ class RemoteAliasTest {
     }
 
     @Test
+    void followsAFailureAndItsRecoveryWithoutWaitingButPacesFurtherChanges() {
+        respond(7, web("passing"));
+        timers.advance(Duration.ZERO);
+        assertThat(indexes).containsExactly(0L, 7L);
+
+        timers.advance(Duration.ofSeconds(30));
+        respond(8, web("critical"));
+        timers.advance(Duration.ZERO);
+        respond(9, web("passing"));
+        assertThat(statusAndOutput()).startsWith("passing");
+
+        timers.advance(Duration.ofMillis(999));
+        assertThat(indexes).containsExactly(0L, 7L, 8L);
+        timers.advance(Duration.ofMillis(1));
+        assertThat(indexes).containsExactly(0L, 7L, 8L, 9L);
+    }
+
+    @Test
     void restartsWhenTheIndexGoesBackward() {
         respond(7, web("passing"));
         timers.advance(Duration.ofSeconds(1));

@@ -27,8 +27,7 @@ final class TokenWatches {
 
     private static final Duration WAIT = Duration.ofMinutes(10);
 
-    /** The time between a response and the next query. */
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration MIN_QUERY_INTERVAL = Duration.ofMillis(100);
 
     private final Router router;
     private final ClientReads.Context agent;
@@ -76,7 +75,8 @@ final class TokenWatches {
             this.onDeleted = onDeleted;
             var subject = new BlockingQueryLoop.Subject<ACLTokenResponse>(
                     index -> read(token, index), found -> found.meta().index());
-            loop = new BlockingQueryLoop<>(subject, PAUSE, this, agent.clock(), agent.timers(), agent.random());
+            loop = new BlockingQueryLoop<>(
+                    subject, MIN_QUERY_INTERVAL, this, agent.clock(), agent.timers(), agent.random());
         }
 
         @Override

@@ -77,7 +77,7 @@ class TrustWatchTest {
         assertThat(delays).hasSizeGreaterThan(1);
         down = false;
         client.next();
-        assertThat(client.delay()).hasMillis(200);
+        assertThat(client.delay()).isZero();
     }
 
     @Test
