@@ -18,7 +18,6 @@ import dev.praetor.mesh.source.Graphs;
 import dev.praetor.mesh.source.Registration;
 import dev.praetor.model.connect.ProxyStatus;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +30,6 @@ import org.slf4j.LoggerFactory;
 final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
 
     private static final Logger log = LoggerFactory.getLogger("agent.envoy.xds");
-
-    /** How long changes other than endpoints are collected. Replacing a listener drains its connections. */
-    private static final Duration BATCH_DELAY = Duration.ofMillis(50);
 
     /** What all streams share. */
     record Context(
@@ -52,6 +48,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
     private final Instant connectedAt;
     private final long startNanos;
     private final ProxyFeed feed;
+    private final UpdateBatching batching;
     private final Runnable onPermit = this::permitted;
 
     private DeltaState delta = new DeltaState();
@@ -76,6 +73,7 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
         this.hasToken = !opening.token().isEmpty();
         this.connectedAt = now();
         this.startNanos = context.agent().clock().nanoTime();
+        this.batching = new UpdateBatching(startNanos);
         this.feed = new ProxyFeed(context.agent(), context.graphs(), responder.loop(), opening.token(), this);
     }
 
@@ -165,20 +163,21 @@ final class AdsStream implements ProxyFeed.Listener, NameBudget.Holder {
             applyLatest();
             return;
         }
-        if (latest.equalsApartFromEndpoints(applied)) {
+        if (!batching.mustWait(applied, latest, context.agent().clock().nanoTime())) {
             applyWhenPermitted();
             return;
         }
         if (batch == null) {
             batch = context.agent()
                     .timers()
-                    .schedule(BATCH_DELAY, () -> responder.loop().execute(this::endBatch));
+                    .schedule(UpdateBatching.DELAY, () -> responder.loop().execute(this::endBatch));
         }
         publishStatus();
     }
 
     private void endBatch() {
         if (batch != null && !closed) {
+            batching.sent(context.agent().clock().nanoTime());
             applyWhenPermitted();
         }
     }
