@@ -152,6 +152,7 @@ final class LockedProcess {
                 .println("Waiting for processes that survived SIGKILL: " + ids
                         + ". The lock is not released until they exit. If they belong to another user, stop"
                         + " them as that user.");
+        terminal.error().flush();
         boolean exited;
         do {
             exited = job.kill(KILL_PATIENCE);
