@@ -36,6 +36,7 @@ record MembershipModule(OperatorModule operator, CleanupModule cleanup, RestartW
                         cleanup::keeps,
                         restarts::covers,
                         tools.leaderObserver(),
+                        context.failingEntries().of("member reconciliation"),
                         tools.clock(),
                         tools.timers(),
                         executor,

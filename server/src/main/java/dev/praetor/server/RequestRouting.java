@@ -26,6 +26,7 @@ import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.dispatch.Services;
 import dev.praetor.server.dispatch.StreamTokens;
 import dev.praetor.server.endpoint.acl.AclInitializer;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.module.ProxySettingsValidator;
 import dev.praetor.server.module.Relay;
@@ -93,7 +94,8 @@ final class RequestRouting implements Router, AutoCloseable {
             ServerExtensions extensions,
             WriteChain writes,
             Services services,
-            AppliedIndex applied) {
+            AppliedIndex applied,
+            FailingEntries failing) {
         this.settings = settings;
         this.tools = tools;
         this.writes = writes;
@@ -136,7 +138,8 @@ final class RequestRouting implements Router, AutoCloseable {
                 tools.clock(),
                 tools.timers(),
                 tools.leaderExecutor(),
-                tools.leaderObserver());
+                tools.leaderObserver(),
+                failing);
         tokens = settings.acl().enabled() ? createTokenResolver() : TokenResolver.OFF;
         agentTokens = new HeldTokens(tokens, hold, () -> !consensus.members().isEmpty());
         guard = new GuardedCalls(tokens, this::hasInitialTokens);

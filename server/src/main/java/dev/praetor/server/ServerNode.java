@@ -36,6 +36,7 @@ import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.agentless.AgentlessModule;
 import dev.praetor.server.endpoint.peering.PeeringModule;
 import dev.praetor.server.events.PoolBroadcast;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.heartbeat.HeartbeatModule;
 import dev.praetor.server.journal.JournalService;
 import dev.praetor.server.leader.LeaderObserver;
@@ -112,14 +113,15 @@ public final class ServerNode implements AutoCloseable {
 
         Relay relay = extensions.relay();
         Services services = new Services();
-        routing = new RequestRouting(settings, tools, extensions, writes, services, watches.applied());
+        FailingEntries failing = new FailingEntries(tools.clock());
+        routing = new RequestRouting(settings, tools, extensions, writes, services, watches.applied(), failing);
         origins = WriteOrigins.of(tools.pools().lan(), tools.pools().wan());
         CallHandler localCalls = new RpcCalls(settings.datacenter(), services, routing, origins);
         calls = relay == null ? localCalls : relay.calls(localCalls);
         snapshots = routing.createSnapshotService(watches.metaSource(), extensions.proxySettings());
         admission = routing.createStreamAdmission();
 
-        context = createContext(settings, tools, extensions);
+        context = createContext(settings, tools, extensions, failing);
         registrations = startModules(services, listeners, extensions);
     }
 
@@ -146,7 +148,8 @@ public final class ServerNode implements AutoCloseable {
         }
     }
 
-    private ServerContext createContext(ServerSettings settings, ServerTools tools, ServerExtensions extensions) {
+    private ServerContext createContext(
+            ServerSettings settings, ServerTools tools, ServerExtensions extensions, FailingEntries failing) {
         CheckedConsensus consensus = writes.consensus();
         CaTools caTools = new CaTools(
                 settings,
@@ -174,6 +177,7 @@ public final class ServerNode implements AutoCloseable {
                 new MeshCa(caTools, routing.router),
                 extensions.proxySettings(),
                 writes.quota(),
+                failing,
                 () -> builtIn.agentless.isNameReserved(consensus.snapshot()),
                 builtIn.clusterSettings::isStored);
     }

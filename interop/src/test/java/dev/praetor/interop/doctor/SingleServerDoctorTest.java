@@ -324,7 +324,7 @@ final class SingleServerDoctorTest {
     }
 
     @Test
-    @Cures({Problem.PROXY_DISCONNECTED, Problem.PROXY_DENIED})
+    @Cures({Problem.PROXY_DISCONNECTED, Problem.PROXY_DENIED, Problem.PROXY_OUTDATED})
     void proxy() throws Exception {
         String envoy = EnvoyBinary.path();
         List<Integer> ports = Ports.free(3);
@@ -366,7 +366,43 @@ final class SingleServerDoctorTest {
             }
             try (var _ = startEnvoy(envoy, denied.run("-bootstrap", admin, "-token=root"))) {
                 denied.clears();
+
+                doctor.prepare(
+                        "config",
+                        "write",
+                        Files.writeString(directory.resolve("lua.json"), """
+                            {"Kind": "service-defaults", "Name": "web", "Protocol": "http", "EnvoyExtensions": [
+                             {"Name": "builtin/lua", "Arguments": {"Listener": "inbound", "Script": "not lua"}}]}
+                            """).toString());
+                Fix outdated = doctor.finds(Problem.PROXY_OUTDATED, "connect proxies");
+                assertThat(outdated.message()).endsWith("web-proxy");
+                assertThat(outdated.run()).contains("rejected");
+                doctor.prepare("config", "delete", "-kind=service-defaults", "-name=web");
+                outdated.clears();
             }
+        }
+    }
+
+    @Test
+    @Cures(Problem.ENTRIES_FAILING)
+    void failingEntry() throws Exception {
+        try (Node server = server()) {
+            Doctor doctor = server.configure("entries", """
+                config_entries { bootstrap = [{ kind = "service-router", name = "web" }, { kind = "mesh" }] }
+                """).start().doctor();
+
+            Fix failing = doctor.finds(Problem.ENTRIES_FAILING, "Remove the cause");
+            assertThat(failing.message()).contains("bootstrap fails for service-router \"web\"", "protocol \"tcp\"");
+            doctor.prepare("config", "read", "-kind=mesh", "-name=mesh");
+
+            doctor.prepare(
+                    "config",
+                    "write",
+                    Files.writeString(directory.resolve("web.json"), """
+                        {"Kind": "service-defaults", "Name": "web", "Protocol": "http"}
+                        """).toString());
+            failing.clears();
+            doctor.prepare("config", "read", "-kind=service-router", "-name=web");
         }
     }
 

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -168,6 +170,45 @@ final class PeeringTest {
         awaitBody(after, WEB, "web:overall-check");
         register(exporter, "{\"Service\": \"web\"}", "critical");
         awaitBody(after, WEB, "critical");
+    }
+
+    @Test
+    void aServiceThatDoesNotFitHoldsUpNoOtherAndIsImportedLater() throws IOException {
+        TestAgent exporter = server("exporter", false);
+        TestAgent importer =
+                TestAgent.withHeap("80m", Files.createDirectories(directory.resolve("importer")), List.of("-dev"));
+        running.add(importer);
+
+        register(exporter, "{\"Service\": \"web\", \"Port\": 80}", "passing");
+        export(exporter, "*");
+        establish(exporter, importer);
+        awaitInstances(importer, "web:80");
+        int keys = 0;
+        while (importer.put("/v1/kv/fill/" + keys++, "x".repeat(250_000)).statusCode() == 200) {
+            assertThat(keys).isLessThan(200);
+        }
+
+        // Short tags take much more room in the store than in a message.
+        String tags =
+                IntStream.range(0, 12_000).mapToObj(tag -> "\"" + tag + "\"").collect(Collectors.joining(","));
+        for (int id = 0; id < 7; id++) {
+            register(
+                    exporter,
+                    "{\"ID\": \"big%d\", \"Service\": \"big\", \"Tags\": [%s]}".formatted(id, tags),
+                    "passing");
+        }
+        awaitBody(importer, "/v1/praetor/doctor", "import fails for service \\\"big\\\"");
+        register(exporter, "{\"Service\": \"web\", \"Port\": 81}", "passing");
+        awaitInstances(importer, "web:81");
+
+        body(importer.delete("/v1/kv/fill?recurse"));
+        await().untilAsserted(
+                        () -> assertThat(importer.get("/v1/praetor/doctor").body())
+                                .contains("\"peering\"")
+                                .doesNotContain("entries-failing"));
+        assertThat(body(importer.get("/v1/catalog/service/big?peer=other")).split("\"ServiceID\""))
+                .hasSize(8);
+        assertThat(importer.log()).doesNotContain("peering stream ended");
     }
 
     private TestAgent server(String name, boolean consul) throws IOException {

@@ -67,6 +67,9 @@ public record Advice(Situation situation) {
             case STORE_FILLING, STORE_FULL -> makeRoom(names);
             case PREFIX_FULL -> write("Delete keys under the prefix, or raise its max_bytes in key_rules and reload");
             case INVALID_VALUES -> write("Correct or delete the invalid values");
+            case ENTRIES_FAILING ->
+                write("Remove the cause of each error, or correct or delete the entry where it comes from. Until then,"
+                        + " its previous version stays in effect");
             case CONFIG_REJECTED ->
                 write("Correct the values, or undo the change on the web UI's overview. That page and kv status show"
                         + " the reasons");
@@ -179,6 +182,9 @@ public record Advice(Situation situation) {
             case REGISTRATION_REJECTED ->
                 "Correct each definition or its token, and reload or register it again. If the cause is on the"
                         + " servers, remove it, and the agent retries within a minute";
+            case PROXY_OUTDATED ->
+                "Correct the config entry or registration that causes each problem, as listed by: praetor connect"
+                        + " proxies";
             case PROXY_DENIED ->
                 "Restart each with a token that has service:write on its service, as in: praetor connect envoy"
                         + " -token SECRET -proxy-id " + first(subjects);

@@ -32,6 +32,7 @@ public record Finding(
             "clock",
             "disk",
             "store",
+            "entries",
             "keys",
             "app-config",
             "history",

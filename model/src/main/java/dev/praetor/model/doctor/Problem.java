@@ -56,6 +56,7 @@ public enum Problem {
     CLIENT_JVM_OPTIONS("runtime", "warn"),
     /** The server with the smallest heap. */
     STORE_FILLING("store", "warn"),
+    ENTRIES_FAILING("entries", "warn"),
     PREFIX_FULL("keys", "warn"),
     INVALID_VALUES("keys", "warn"),
     CONFIG_REJECTED("app-config", "warn"),
@@ -113,6 +114,8 @@ public enum Problem {
     /** The proxies' IDs. The same holds for the next one. */
     PROXY_DENIED("proxies", "warn"),
     PROXY_DISCONNECTED("proxies", "warn"),
+    /** The proxies' IDs. */
+    PROXY_OUTDATED("proxies", "warn"),
     DNS_USES_LAST_RESULTS("dns", "warn"),
     DNS_WITHOUT_TOKEN("dns", "warn"),
     DNS_MISSES_AGENTLESS("dns", "warn"),

@@ -1,12 +1,18 @@
 package dev.praetor.server.admission;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.model.acl.ACLPolicyBatchSetRequest;
+import dev.praetor.model.acl.ACLRoleBatchSetRequest;
+import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.config.ConfigEntryRequest;
+import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.kv.DirEntry;
 import dev.praetor.model.kv.KVSRequest;
 import dev.praetor.model.session.SessionRequest;
 import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.state.StateSnapshot;
+import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.kv.KeyReads;
 import dev.praetor.state.kv.KeyTables;
@@ -39,11 +45,14 @@ enum QuotaReserve {
     /** Health updates, leader tasks, commands that will probably fail, and small sessions and locks. */
     GENERAL(8),
 
+    /** Replicated permissions and intentions, because a restriction may need more room than the version that it replaces. */
+    ACCESS_RULES(9),
+
     /** A small session that {@link CandidateSessions} admits once the general reserve is full. */
-    CANDIDATE(9),
+    CANDIDATE(10),
 
     /** Acquiring an existing lock, and Vault's leader advertisement. */
-    FAILOVER(10);
+    FAILOVER(11);
 
     /** The unit of the levels is this part of the quota. */
     private static final int DIVISOR = 64;
@@ -71,9 +80,26 @@ enum QuotaReserve {
 
     /** @param byLeader whether a leader task proposed the command */
     static QuotaReserve of(Command command, Growth growth, boolean byLeader, StateSnapshot state) {
+        if (byLeader && changesAccess(command.request(), state)) {
+            return ACCESS_RULES;
+        }
         QuotaReserve usual = byLeader || growth.kind() != Growth.Kind.DATA ? GENERAL : NONE;
         QuotaReserve election = growth.bytes() <= MAX_BYTES ? forElection(command.request(), state) : NONE;
         return election.units > usual.units ? election : usual;
+    }
+
+    /** A new token restricts nothing, and new tokens are what most often fills a store. */
+    private static boolean changesAccess(Record request, StateSnapshot state) {
+        return switch (request) {
+            case ACLPolicyBatchSetRequest _, ACLRoleBatchSetRequest _ -> true;
+            case ACLTokenBatchSetRequest batch
+            when batch.tokens() != null ->
+                batch.tokens().stream()
+                        .allMatch(token ->
+                                state.table(AclTables.TOKENS).rows().get(AclTables.key(token.accessorId())) != null);
+            case ConfigEntryRequest write -> write.entry() instanceof ServiceIntentionsConfigEntry;
+            default -> false;
+        };
     }
 
     private static QuotaReserve forElection(Record request, StateSnapshot state) {

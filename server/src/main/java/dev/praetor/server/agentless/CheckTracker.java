@@ -21,6 +21,7 @@ import dev.praetor.model.history.Author;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.TryAgainException;
 import dev.praetor.server.clock.RunningTime;
+import dev.praetor.server.failing.Failures;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.state.ChangeSet;
 import dev.praetor.state.StateSnapshot;
@@ -40,8 +41,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Does on the leader what an agent does for its own checks: it receives heartbeats and probe results, writes status
@@ -52,11 +51,10 @@ import org.slf4j.LoggerFactory;
  * starts each of them in full, which is why an election or an outage expires nothing. Cluster-owned checks are found in
  * the state, and the checks of external nodes are added with {@link #track}. No timer runs while there are no checks.
  *
- * <p>Thread-safe. The lock is never held while proposing or completing a reply.
+ * <p>Thread-safe. The lock is never held while proposing or completing a reply. The class is long because heartbeats,
+ * registrations, commits and the sweep all change the same checks under that lock.
  */
 public final class CheckTracker implements LeaderTask {
-
-    private static final Logger LOG = LoggerFactory.getLogger("agent.server.agentless");
 
     /** One periodic sweep is cheaper than moving a timer with every heartbeat. */
     private static final Duration SWEEP_INTERVAL = Duration.ofMillis(250);
@@ -87,7 +85,7 @@ public final class CheckTracker implements LeaderTask {
 
     /** Replaced when the task stops, which marks the batches in flight as outdated. */
     @GuardedBy("this")
-    private WriteQueue writes = new WriteQueue();
+    private WriteQueue writes;
 
     @GuardedBy("this")
     private boolean leading;
@@ -111,13 +109,16 @@ public final class CheckTracker implements LeaderTask {
     private boolean flushScheduled;
 
     @GuardedBy("this")
-    private boolean failing;
-
-    @GuardedBy("this")
     private long expired;
 
     public CheckTracker(
-            Consensus consensus, Supplier<AgentlessSettings> settings, Clock clock, Timers timers, Executor executor) {
+            Consensus consensus,
+            Supplier<AgentlessSettings> settings,
+            Failures failures,
+            Clock clock,
+            Timers timers,
+            Executor executor) {
+        this.writes = new WriteQueue(failures);
         this.consensus = consensus;
         this.settings = settings;
         this.time = new RunningTime(clock);
@@ -152,10 +153,11 @@ public final class CheckTracker implements LeaderTask {
     public synchronized void stop() {
         leading = false;
         checks.clear();
+
         outputs.releaseAll();
         // A heartbeat is idempotent, so the next leader may repeat it.
         complete(writes.waiters(), new Outcome.Failure<>(notLeading()));
-        writes = new WriteQueue();
+        writes = writes.restart();
     }
 
     /** Called on the apply thread, so a check is known before its registration returns. */
@@ -445,6 +447,7 @@ public final class CheckTracker implements LeaderTask {
                 return;
             }
             if (batch.operations().isEmpty()) {
+                queue.release();
                 finish(queue, batch, true);
                 return;
             }
@@ -456,30 +459,33 @@ public final class CheckTracker implements LeaderTask {
     }
 
     private synchronized void proposed(WriteQueue queue, WriteQueue.Batch batch, Outcome<Submission> outcome) {
+        queue.release();
         String error = Submission.error(outcome);
-        boolean conflict = WriteQueue.isConflict(outcome);
-        if (error.isEmpty() && !conflict) {
-            failing = false;
+        String conflict = WriteQueue.conflict(outcome);
+        if (error.isEmpty() && conflict.isEmpty()) {
             expired += batch.expired().size();
             batch.logExpired();
             finish(queue, batch, true);
             return;
         }
-        if (!conflict && queue.equals(writes) && consensus.leadership().leading()) {
-            if (!failing) {
-                LOG.atWarn().addKeyValue("error", error).log("cannot write check results; retrying");
-            }
-            failing = true;
+        if (!queue.equals(writes)) {
+            return;
+        }
+        if (batch.writes().size() == 1
+                && conflict.isEmpty()
+                && consensus.leadership().leading()) {
             complete(batch.takeWaiters(), new Outcome.Failure<>(new RpcException(Submission.code(outcome), error)));
         }
-        timers.schedule(SWEEP_INTERVAL, () -> executor.execute(() -> finish(queue, batch, false)));
+        Duration delay = queue.failed(batch, consensus.snapshot(), error + conflict);
+        scheduleFlush();
+        timers.schedule(delay, () -> executor.execute(() -> finish(queue, batch, false)));
     }
 
     private synchronized void finish(WriteQueue queue, WriteQueue.Batch batch, boolean written) {
         if (!queue.equals(writes)) {
             return;
         }
-        queue.finish(batch);
+        queue.finish(batch, written);
         for (WriteQueue.Write write : batch.writes()) {
             TrackedCheck check = write.check();
             if (written) {

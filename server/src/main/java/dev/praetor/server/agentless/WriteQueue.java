@@ -2,6 +2,7 @@ package dev.praetor.server.agentless;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.time.Backoff;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.agentless.AgentlessSettings;
 import dev.praetor.model.catalog.HealthCheck;
@@ -14,6 +15,8 @@ import dev.praetor.model.txn.TxnOp;
 import dev.praetor.model.txn.TxnRequest;
 import dev.praetor.model.txn.TxnResponse;
 import dev.praetor.model.txn.TxnServiceOp;
+import dev.praetor.server.failing.Failures;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ServiceInstance;
@@ -21,6 +24,7 @@ import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.HeapSize;
 import dev.praetor.state.table.Names;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,12 +40,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The checks whose state must be written, with at most one write in flight for each. Writes are check-and-set
- * transactions, so they never bring back a removed check or undo a registration. Guarded by the {@link CheckTracker}'s
- * lock.
+ * transactions, so they never bring back a removed check or undo a registration. A transaction fails as a whole, so each of its checks then
+ * gets its own, until it succeeds. Guarded by the {@link CheckTracker}'s lock.
  */
 final class WriteQueue {
 
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.agentless");
+
+    /** The limit is short, because a newer status of the same check waits too. */
+    private static final Backoff RETRY = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
+
     private static final int MAX_BATCHES = 64;
     private static final int MAX_BATCH_CHECKS = 128;
     private static final int MAX_BATCH_BYTES = 256 << 10;
@@ -82,7 +90,32 @@ final class WriteQueue {
     private final Map<TrackedCheck, Write> queued = new LinkedHashMap<>();
     private final Map<TrackedCheck, Write> inFlight = new HashMap<>();
     private final Set<TrackedCheck> expiring = new HashSet<>();
+
+    /** How many writes of a check have failed in a row. */
+    private final Map<TrackedCheck, Integer> attempts = new HashMap<>();
+
+    private final Failures failures;
     private int batches;
+
+    WriteQueue(Failures failures) {
+        this.failures = failures;
+    }
+
+    /** Returns an empty queue that replaces this one. */
+    WriteQueue restart() {
+        failures.clear();
+        return new WriteQueue(failures);
+    }
+
+    private void forgetFailures(TrackedCheck check) {
+        if (attempts.remove(check) != null) {
+            failures.remove(keyOf(check));
+        }
+    }
+
+    private static String keyOf(TrackedCheck check) {
+        return check.node + "/" + check.id;
+    }
 
     void add(TrackedCheck check, Author author) {
         Write earlier = queued.get(check);
@@ -103,6 +136,7 @@ final class WriteQueue {
 
     /** Drops the queued write of a removed check, and returns its waiters. */
     List<PendingReply<Boolean>> remove(TrackedCheck check) {
+        forgetFailures(check);
         Write write = queued.remove(check);
         return write == null ? List.of() : write.waiters();
     }
@@ -129,7 +163,10 @@ final class WriteQueue {
             Author author = expired ? Author.TTL : write.author();
             if (batch == null) {
                 batch = new Batch(author, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-            } else if (!batch.author().equals(author) || batch.writes().size() == MAX_BATCH_CHECKS) {
+            } else if (attempts.containsKey(check)
+                    || attempts.containsKey(batch.writes().getFirst().check())
+                    || !batch.author().equals(author)
+                    || batch.writes().size() == MAX_BATCH_CHECKS) {
                 break;
             }
             writes.remove();
@@ -177,23 +214,44 @@ final class WriteQueue {
         }
     }
 
-    /** Returns whether a batch failed because one of its rows had changed. A retry reads the rows again. */
-    static boolean isConflict(Outcome<Submission> outcome) {
+    /** Returns the error of a batch that failed in the log, usually because a row had changed, or an empty string. */
+    static String conflict(Outcome<Submission> outcome) {
         return outcome instanceof Outcome.Success<Submission>(Submission.Applied applied)
-                && applied.result() instanceof TxnResponse response
-                && response.errors() != null;
+                        && applied.result() instanceof TxnResponse response
+                        && response.errors() != null
+                ? response.errors().getFirst().what()
+                : "";
     }
 
-    void finish(Batch batch) {
+    /** Makes room for another batch. The checks of this one stay in flight until {@link #finish}. */
+    void release() {
         batches--;
+    }
+
+    /** Records a batch's error, and returns the time until its retry. The first may be another check's, or a race. */
+    Duration failed(Batch batch, StateSnapshot state, String error) {
+        TrackedCheck check = batch.writes().getFirst().check();
+        Integer earlier = attempts.get(check);
+        HealthCheck row = CatalogReads.check(state, check.node, check.id);
+        if (earlier != null && row != null) {
+            failures.failed(keyOf(check), Subject.check(row), error);
+        }
+        return RETRY.exact(earlier == null ? 1 : earlier + 1);
+    }
+
+    void finish(Batch batch, boolean written) {
         for (Write write : batch.writes()) {
             inFlight.remove(write.check());
             expiring.remove(write.check());
+            if (written) {
+                forgetFailures(write.check());
+            }
         }
     }
 
     /** Queues a finished write again. A newer write of the same check takes over its waiters. */
     void retry(Write write) {
+        attempts.merge(write.check(), 1, Integer::sum);
         Write newer = queued.putIfAbsent(write.check(), write);
         if (newer != null) {
             newer.waiters().addAll(write.waiters());

@@ -5,6 +5,7 @@ import dev.praetor.base.task.Tasks;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Submission;
 import dev.praetor.gossip.Member;
 import dev.praetor.gossip.MemberEvent;
 import dev.praetor.gossip.MemberStatus;
@@ -18,6 +19,8 @@ import dev.praetor.model.catalog.HealthCheck;
 import dev.praetor.model.catalog.Node;
 import dev.praetor.model.request.DeregisterRequest;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.failing.Failures;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.server.leader.LeaderObserver.Work;
 import dev.praetor.server.members.MemberIdentity;
 import dev.praetor.server.members.ServerMember;
@@ -25,6 +28,8 @@ import dev.praetor.server.members.ServerRule;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.catalog.CatalogReads;
 import dev.praetor.state.catalog.ListChecksInState;
+import dev.praetor.state.command.Command;
+import dev.praetor.state.command.CommandType;
 import dev.praetor.state.join.JoinTables;
 import dev.praetor.state.modules.MessageType;
 import dev.praetor.state.table.Names;
@@ -35,6 +40,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -62,8 +68,6 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     /** A full pass lets the leader's other tasks run after this many members. */
     private static final int MEMBERS_PER_STEP = 500;
 
-    private static final String FAILURE = "failed to reconcile member";
-
     private final String datacenter;
     private final Consensus consensus;
     private final Membership members;
@@ -71,7 +75,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private final BooleanSupplier agentlessReserved;
     private final Predicate<String> keptByCleanup;
     private final Predicate<Member> restarting;
-    private final LeaderWrites writes;
+    private final Failures failures;
     private final LeaderObserver observer;
     private final Clock clock;
     private final Timers timers;
@@ -80,6 +84,9 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     private final GossipIsolation isolation;
     /** The members being reconciled, by lower-case name. A true value requests another round afterwards. */
     private final Map<String, Boolean> inProgress = new HashMap<>();
+
+    /** The errors of the members being reconciled, by lower-case name. Written on any thread. */
+    private final Map<String, String> errors = new ConcurrentHashMap<>();
 
     /** The members that wait for another member to give up their node ID. */
     private final Set<String> conflicting = new HashSet<>();
@@ -123,6 +130,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             Predicate<String> keptByCleanup,
             Predicate<Member> restarting,
             LeaderObserver observer,
+            Failures failures,
             Clock clock,
             Timers timers,
             Executor executor,
@@ -135,7 +143,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         this.agentlessReserved = agentlessReserved;
         this.keptByCleanup = keptByCleanup;
         this.restarting = restarting;
-        this.writes = new LeaderWrites(consensus);
+        this.failures = failures;
         this.observer = observer;
         this.clock = clock;
         this.timers = timers;
@@ -203,6 +211,8 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
     public void stop() {
         leading = false;
         inProgress.clear();
+        errors.clear();
+        failures.clear();
         conflicting.clear();
         namesById = null;
         if (next != null) {
@@ -298,6 +308,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         inProgress.put(key, false);
+        errors.remove(key);
         long started = clock.nanoTime();
         long inTerm = term;
         Consumer<Boolean> finished = done -> executor.execute(() -> {
@@ -305,6 +316,12 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
                 return;
             }
             observer.recordDuration(Work.RECONCILE_MEMBER, clock.nanoTime() - started);
+            String error = errors.remove(key);
+            if (error == null) {
+                failures.remove(key);
+            } else {
+                failures.failed(key, Subject.node(name), error);
+            }
             boolean rerun = Boolean.TRUE.equals(inProgress.remove(key));
             if (rerun) {
                 reconcileMember(name);
@@ -338,7 +355,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             // This agent joined before the name "agentless" was reserved. Ignore it, so that it neither takes over that
             // node nor removes it by leaving.
             if (member.status() == MemberStatus.ALIVE) {
-                LOG.atWarn().addKeyValue("error", Agentless.RESERVED_NAME).log(FAILURE);
+                reject(name, Agentless.RESERVED_NAME);
             }
             done.accept(true);
             return;
@@ -359,7 +376,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             // renames the original's node nor removes its Raft peer by leaving.
             if (member.status() == MemberStatus.ALIVE) {
                 conflicting.add(name);
-                LOG.atWarn().addKeyValue("error", conflict).log(FAILURE);
+                reject(name, conflict);
             }
             done.accept(true);
             return;
@@ -409,6 +426,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
         }
         peers.onJoin(
                 server,
+                error -> reject(member.name(), error),
                 added -> executor.execute(
                         () -> register(member, server, registered -> done.accept(added && registered))));
     }
@@ -421,13 +439,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         log("member is no longer a server, deregistering its consul service", client.name());
-        writes.write(
-                term,
-                MessageType.DEREGISTER,
-                entry.deregisterServerService(),
-                LOG,
-                FAILURE,
-                applied -> executor.execute(then));
+        write(client.name(), MessageType.DEREGISTER, entry.deregisterServerService(), () -> executor.execute(then));
     }
 
     private void register(Member member, @Nullable ServerMember server, Consumer<Boolean> done) {
@@ -442,8 +454,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         log("member joined, marking health alive", member.name());
-        writes.write(
-                term, MessageType.REGISTER, entry.registerAlive(state), LOG, FAILURE, applied -> done.accept(true));
+        write(member.name(), MessageType.REGISTER, entry.registerAlive(state), () -> done.accept(true));
     }
 
     /**
@@ -481,19 +492,15 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
                 .addKeyValue("member", member.name())
                 .addKeyValue("id", member.tag("id"))
                 .log("member has a new node ID, replacing the old node with the same name");
-        writes.write(
-                term,
+        write(
+                member.name(),
                 MessageType.REGISTER,
                 entry.registerFailed(),
-                LOG,
-                FAILURE,
-                marked -> writes.write(
-                        term,
+                () -> write(
+                        member.name(),
                         MessageType.REGISTER,
                         entry.registerAlive(consensus.snapshot()),
-                        LOG,
-                        FAILURE,
-                        applied -> done.accept(true)));
+                        () -> done.accept(true)));
     }
 
     private void handleFailed(MemberEntry entry, Consumer<Boolean> done) {
@@ -520,7 +527,7 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
             return;
         }
         log("member failed, marking health critical", entry.node());
-        writes.write(term, MessageType.REGISTER, entry.registerFailed(), LOG, FAILURE, applied -> done.accept(true));
+        write(entry.node(), MessageType.REGISTER, entry.registerFailed(), () -> done.accept(true));
     }
 
     private static void log(String message, String member) {
@@ -572,6 +579,21 @@ public final class MemberReconciler implements LeaderTask, PoolListener {
                 .addKeyValue("reason", reason)
                 .log("deregistering member");
         DeregisterRequest request = new DeregisterRequest(datacenter, name, "", "", "", Responses.NO_TOKEN);
-        writes.write(term, MessageType.DEREGISTER, request, LOG, FAILURE, applied -> done.accept(true));
+        write(name, MessageType.DEREGISTER, request, () -> done.accept(true));
+    }
+
+    /** A write that fails is repeated with the member's next event, or by the next full pass. */
+    private void write(String name, CommandType type, Record request, Runnable then) {
+        consensus.apply(new Command(type, request), term).whenDone(outcome -> {
+            reject(name, Submission.error(outcome));
+            then.run();
+        });
+    }
+
+    /** Records the error of the member's current update, if there is one. Thread-safe. */
+    private void reject(String name, String error) {
+        if (!error.isEmpty()) {
+            errors.put(Names.lower(name), error);
+        }
     }
 }

@@ -72,9 +72,10 @@ final class RaftPeers {
     /**
      * Adds a live server unless it is already a peer.
      *
+     * @param rejected receives the reason why the server was not added, before {@code done} is called
      * @param done called on any thread with true when finished, or false if the caller should retry
      */
-    void onJoin(ServerMember server, Consumer<Boolean> done) {
+    void onJoin(ServerMember server, Consumer<String> rejected, Consumer<Boolean> done) {
         if (server.id().isEmpty() || server.id().equals(self) || rule.ignores(server) || steps.isMember(server.id())) {
             done.accept(true);
             return;
@@ -84,20 +85,22 @@ final class RaftPeers {
                 : rule.rejectionReason(server);
         if (!rejection.isEmpty()) {
             logRejected(server, rejection);
+            rejected.accept("not added to Raft: " + rejection);
             done.accept(true);
             return;
         }
         if (server.bootstrap() && isBootstrapConflict(server)) {
+            rejected.accept("not added to Raft: another server is in bootstrap mode too");
             done.accept(true);
             return;
         }
         String replaced = predecessorOf(server);
         if (!replaced.isEmpty()) {
             // If the predecessor must stay for now, the new server is needed all the more.
-            remove(replaced, () -> add(server, done));
+            remove(replaced, () -> add(server, rejected, done));
             return;
         }
-        add(server, done);
+        add(server, rejected, done);
     }
 
     private static void logRejected(ServerMember server, String reason) {
@@ -148,10 +151,13 @@ final class RaftPeers {
         return false;
     }
 
-    private void add(ServerMember server, Consumer<Boolean> done) {
+    private void add(ServerMember server, Consumer<String> rejected, Consumer<Boolean> done) {
         consensus
                 .addMember(new Member(server.id(), server.raftAddress(), false))
                 .whenDone(outcome -> {
+                    if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {
+                        rejected.accept("not added to Raft: " + cause.getMessage());
+                    }
                     if (outcome instanceof Outcome.Failure<Void>(MissingFeaturesException missing)) {
                         logRejected(server, String.valueOf(missing.getMessage()));
                     } else if (outcome instanceof Outcome.Failure<Void>(Throwable cause)) {

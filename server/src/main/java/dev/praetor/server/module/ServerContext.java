@@ -14,6 +14,7 @@ import dev.praetor.server.ca.MeshCa;
 import dev.praetor.server.dispatch.GuardedCalls;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.events.EventBroadcast;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.feature.FeatureGate;
 import dev.praetor.server.members.AllMembers;
 import dev.praetor.server.replication.Replication;
@@ -41,6 +42,7 @@ import java.util.function.UnaryOperator;
  * @param meshCa the mesh CA, which initializes on first use
  * @param proxySettings validates the settings that become Envoy configuration
  * @param quota limits the size of the state
+ * @param failingEntries the entries that leader tasks keep failing on
  * @param agentlessReserved whether the node name {@code agentless} is reserved
  * @param settingStored whether the Raft log has this server's value of a cluster setting, given its name
  */
@@ -62,6 +64,7 @@ public record ServerContext(
         MeshCa meshCa,
         ProxySettingsValidator proxySettings,
         StoreQuota quota,
+        FailingEntries failingEntries,
         BooleanSupplier agentlessReserved,
         Predicate<String> settingStored) {
 

@@ -8,7 +8,7 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.config.gateway.InlineCertificateConfigEntry;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
-import dev.praetor.server.endpoint.config.EntryPermissions;
+import dev.praetor.server.endpoint.EntryReadRules;
 import dev.praetor.state.config.FindEntries;
 import dev.praetor.state.table.StateReader;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,7 @@ public final class GatewayCertificates {
     static Optional<Observation> check(StateReader state, Authorizer caller, ExpiryThresholds thresholds, Instant now) {
         String expiring = expiries(state).entrySet().stream()
                 .filter(each -> thresholds.level(each.getValue(), now) != null
-                        && EntryPermissions.mayRead(caller, EntryKind.INLINE_CERTIFICATE, each.getKey()))
+                        && EntryReadRules.mayRead(caller, EntryKind.INLINE_CERTIFICATE, each.getKey()))
                 .sorted(Map.Entry.comparingByValue())
                 .limit(MAX_NAMED)
                 .map(each -> each.getKey() + " at " + each.getValue())

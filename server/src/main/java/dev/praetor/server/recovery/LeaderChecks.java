@@ -1,5 +1,6 @@
 package dev.praetor.server.recovery;
 
+import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.doctor.Observation;
 import dev.praetor.model.doctor.Problem;
 import dev.praetor.server.ca.CaExpiry;
@@ -10,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The checks of {@code doctor} for replication and the mesh CA, whose state only the leader knows. Stateless. */
+/** The checks of {@code doctor} for leader tasks, replication and the mesh CA, whose state only the leader knows. Stateless. */
 final class LeaderChecks {
     private LeaderChecks() {}
 
     /** Returns nothing on a follower. */
-    static List<Observation> of(ServerContext context) {
+    static List<Observation> of(ServerContext context, Authorizer authorizer) {
         List<Observation> found = new ArrayList<>();
         Map<String, String> kindsByError = new LinkedHashMap<>();
         context.replication()
@@ -29,6 +30,7 @@ final class LeaderChecks {
                             .map(each -> each.getValue() + " (" + each.getKey() + ")")
                             .collect(Collectors.joining("; "))));
         }
+        FailingEntriesCheck.of(context.failingEntries().lasting(), authorizer).ifPresent(found::add);
         CaExpiry expiry = context.meshCa().expiry();
         String error = context.meshCa().error();
         if (error != null) {

@@ -115,7 +115,7 @@ public final class RecoveryModule implements ServerModule {
                         context,
                         request.options().token(),
                         Access.READ,
-                        _ -> Reply.of(advise(context, LeaderChecks.of(context)))));
+                        permissions -> Reply.of(advise(context, LeaderChecks.of(context, permissions.authorizer())))));
         registry.method(
                 RecoveryMethods.SETTINGS,
                 (request, _) -> authorized(
@@ -201,7 +201,7 @@ public final class RecoveryModule implements ServerModule {
                 .ifPresent(observed::add);
         PendingConfigCheck.of(history.journal().view(), permissions.authorizer())
                 .ifPresent(observed::add);
-        observed.addAll(LeaderChecks.of(context));
+        observed.addAll(LeaderChecks.of(context, permissions.authorizer()));
         GatewayCertificates.check(
                         context.consensus().snapshot(),
                         permissions.authorizer(),

@@ -1,14 +1,15 @@
 package dev.praetor.server.replication;
 
-import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.consensus.Leadership;
 import dev.praetor.consensus.Submission;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.state.command.Command;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,61 +17,46 @@ import java.util.List;
  * Thread-safe.
  */
 final class CommandQueue {
-
     private static final Duration BATCH_INTERVAL = Duration.ofMillis(10);
 
     private final Consensus consensus;
     private final Timers timers;
-    private final int batchSize;
+    private final long term;
 
-    /**
-     * @param batchSize how many commands may be in flight at once
-     */
-    CommandQueue(Consensus consensus, Timers timers, int batchSize) {
+    CommandQueue(Consensus consensus, Timers timers, long term) {
         this.consensus = consensus;
         this.timers = timers;
-        this.batchSize = batchSize;
+        this.term = term;
     }
 
     /**
-     * Applies the commands in order within a term. Fails with {@link RpcException} at the first rejected command and
-     * skips the remaining batches.
+     * Applies all commands in order, even if some are rejected. Fails only if the term ends.
+     *
+     * @param batchSize how many commands may be in flight at once
+     * @return the error of each command, which is empty if it was applied
      */
-    Reply<Void> apply(long term, List<Command> commands) {
-        if (commands.isEmpty()) {
-            return Reply.done();
-        }
-        PendingReply<Void> done = new PendingReply<>();
-        apply(term, commands, done);
+    Reply<List<String>> apply(List<Command> commands, int batchSize) {
+        PendingReply<List<String>> done = new PendingReply<>();
+        apply(commands, batchSize, new ArrayList<>(), done);
         return done;
     }
 
-    private void apply(long term, List<Command> commands, PendingReply<Void> done) {
-        int count = Math.min(batchSize, commands.size());
-        Reply<Void> applied = Reply.done();
-        for (Command command : commands.subList(0, count)) {
-            Reply<Void> next = applyOne(command, term);
-            applied = applied.then(_ -> next);
+    private void apply(List<Command> commands, int batchSize, List<String> errors, PendingReply<List<String>> done) {
+        Reply<Boolean> applied = Reply.of(true);
+        for (Command command : commands.subList(errors.size(), Math.min(errors.size() + batchSize, commands.size()))) {
+            PendingReply<String> error = new PendingReply<>();
+            consensus.apply(command, term).whenDone(outcome -> error.succeed(Submission.error(outcome)));
+            applied = applied.then(_ -> error.map(errors::add));
         }
-        applied.whenDone(outcome -> {
-            if (outcome instanceof Outcome.Failure<Void> || count == commands.size()) {
-                done.complete(outcome);
+        applied.whenDone(_ -> {
+            Leadership leadership = consensus.leadership();
+            if (!leadership.leading() || leadership.term() != term) {
+                done.fail(new RpcException(Submission.NotAccepted.NOT_LEADER.reason()));
+            } else if (errors.size() == commands.size()) {
+                done.succeed(errors);
             } else {
-                timers.schedule(BATCH_INTERVAL, () -> apply(term, commands.subList(count, commands.size()), done));
+                timers.schedule(BATCH_INTERVAL, () -> apply(commands, batchSize, errors, done));
             }
         });
-    }
-
-    private Reply<Void> applyOne(Command command, long term) {
-        PendingReply<Void> applied = new PendingReply<>();
-        consensus.apply(command, term).whenDone(outcome -> {
-            String error = Submission.error(outcome);
-            if (error.isEmpty()) {
-                applied.complete(Outcome.done());
-            } else {
-                applied.fail(new RpcException(Submission.code(outcome), error));
-            }
-        });
-        return applied;
     }
 }

@@ -137,7 +137,7 @@ final class ConfigEntryPlan {
 
     /**
      * Returns the commands for a round that is too large to try first. Permissive mutual TLS is allowed temporarily if
-     * an entry needs it. A round ends at its first rejected command, so otherwise every round would stop at that entry.
+     * an entry needs it.
      */
     private static List<Command> untried(List<Change> changes, @Nullable MeshConfigEntry mesh) {
         List<Change> ordered = new ArrayList<>();

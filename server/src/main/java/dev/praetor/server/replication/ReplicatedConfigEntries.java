@@ -1,22 +1,30 @@
 package dev.praetor.server.replication;
 
+import static dev.praetor.base.Lists.orEmpty;
+
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.config.ConfigEntryListAllRequest;
 import dev.praetor.model.config.EntryKind;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
+import dev.praetor.model.intention.Intentions;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.protocol.ConfigMethods;
 import dev.praetor.protocol.RpcException;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.config.ConfigTables;
+import dev.praetor.state.config.FindEntries;
 import dev.praetor.state.table.Names;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates config entries, except exported services. Lists contain the full entries.
@@ -27,6 +35,7 @@ import java.util.function.Supplier;
 record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
         implements ReplicatedKind<ConfigEntry, ConfigEntry> {
 
+    private static final String ALL_DESTINATIONS = ServiceIntentionsConfigEntry.KIND + "/" + Intentions.ALL;
     private static final List<String> KINDS = EntryKind.names().stream()
             .filter(kind -> !kind.equals(EntryKind.EXPORTED_SERVICES.text()))
             .toList();
@@ -68,6 +77,14 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
         return entry.kind() + "/" + Names.lower(entry.name());
     }
 
+    private static String kindOf(String key) {
+        return key.substring(0, key.indexOf('/'));
+    }
+
+    private static String nameOf(String key) {
+        return key.substring(key.indexOf('/') + 1);
+    }
+
     private static List<ConfigEntry> replicas(StateSnapshot state) {
         return AclRows.all(state, ConfigTables.ENTRIES).stream()
                 .filter(entry -> KINDS.contains(entry.kind()))
@@ -92,11 +109,43 @@ record ReplicatedConfigEntries(String datacenter, Supplier<StateSnapshot> state)
     @Override
     public List<Command> commands(List<String> removed, List<ConfigEntry> written) {
         StateSnapshot current = state.get();
-        Set<String> removedKeys = new HashSet<>(removed);
-        List<ConfigEntry> deleted = replicas(current).stream()
-                .filter(entry -> removedKeys.contains(key(entry)))
+
+        List<ConfigEntry> deleted = removed.stream()
+                .map(key -> FindEntries.get(current, kindOf(key), nameOf(key)))
+                .filter(Objects::nonNull)
                 .toList();
         return ConfigEntryPlan.commands(current, deleted, written);
+    }
+
+    @Override
+    public Subject subject(String key) {
+        ConfigEntry stored = FindEntries.get(state.get(), kindOf(key), nameOf(key));
+        return Subject.configEntry(kindOf(key), stored == null ? nameOf(key) : stored.name());
+    }
+
+    /** The intentions of one destination override those for all, so the latter must not allow more without them. */
+    @Override
+    public boolean needsGuards(StateSnapshot snapshot, String key, @Nullable ConfigEntry written) {
+        if (!key.equals(ALL_DESTINATIONS)) {
+            return false;
+        }
+        ConfigEntry stored = FindEntries.get(snapshot, kindOf(key), nameOf(key));
+        return !sources(stored, false).containsAll(sources(written, false))
+                || !sources(written, true).containsAll(sources(stored, true));
+    }
+
+    private static Set<List<String>> sources(@Nullable ConfigEntry entry, boolean denied) {
+        return entry instanceof ServiceIntentionsConfigEntry intentions
+                ? orEmpty(intentions.sources()).stream()
+                        .filter(source -> source.action().equals("deny") == denied)
+                        .map(source -> List.of(source.name(), source.peer(), source.samenessGroup()))
+                        .collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    @Override
+    public boolean isGuard(String key) {
+        return kindOf(key).equals(ServiceIntentionsConfigEntry.KIND) && !key.equals(ALL_DESTINATIONS);
     }
 
     /** Each command holds a single, usually small, entry. */

@@ -4,6 +4,7 @@ import static dev.praetor.base.Lists.orEmpty;
 
 import dev.praetor.base.Bytes;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.federation.FederationState;
 import dev.praetor.model.federation.FederationStateRequest;
 import dev.praetor.model.request.DCSpecificRequest;
@@ -13,6 +14,7 @@ import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.wire.Unsigned;
 import dev.praetor.protocol.FederationMethods;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.federation.FederationTables;
@@ -83,6 +85,11 @@ record ReplicatedFederationStates(String datacenter) implements ReplicatedKind<F
     @Override
     public List<Command> commands(List<String> removed, List<FederationState> written) {
         return Stream.concat(removals(removed), writes(written)).toList();
+    }
+
+    @Override
+    public Subject subject(String key) {
+        return Subject.of(Resource.OPERATOR, name(), key);
     }
 
     private static Stream<Command> removals(List<String> keys) {

@@ -1,10 +1,13 @@
 package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Reply;
+import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.request.QueryOptions;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A kind of object that is written in the primary datacenter and replicated to the others. Implementations are
@@ -51,6 +54,30 @@ public interface ReplicatedKind<S, R> {
 
     /** Returns commands that delete some objects and write others, each small enough for the log. */
     List<Command> commands(List<String> removed, List<R> written);
+
+    /** Returns how {@code doctor} names an object that cannot be stored. */
+    default Subject subject(String key) {
+        return Subject.of(Resource.ACL, name(), key);
+    }
+
+    /** Returns an object with the same effect to store while this one is rejected, or null if there is none. */
+    default @Nullable R substitute(R rejected) {
+        return null;
+    }
+
+    /**
+     * Returns whether a change is safe only after the changes of all {@linkplain #isGuard guards} have been stored.
+     *
+     * @param written null for a deletion
+     */
+    default boolean needsGuards(StateSnapshot state, String key, @Nullable R written) {
+        return false;
+    }
+
+    /** Returns whether an object can restrict what another one allows. */
+    default boolean isGuard(String key) {
+        return false;
+    }
 
     /** Returns how many commands may be in flight at once without delaying client writes. */
     default int maxInFlight() {

@@ -8,6 +8,7 @@ import dev.praetor.model.acl.ACLToken;
 import dev.praetor.model.acl.ACLTokenBatchDeleteRequest;
 import dev.praetor.model.acl.ACLTokenBatchGetRequest;
 import dev.praetor.model.acl.ACLTokenBatchSetRequest;
+import dev.praetor.model.acl.ACLTokenBuilder;
 import dev.praetor.model.acl.ACLTokenCodec;
 import dev.praetor.model.acl.ACLTokenListRequest;
 import dev.praetor.model.acl.ACLTokenListStub;
@@ -53,7 +54,8 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
 
     /**
      * Servers resolve tokens locally as soon as they have any. The first tokens therefore wait for their policies and
-     * roles, without which they would be denied everything.
+     * roles, without which they would be denied everything, or miss a deny rule. Meanwhile the primary resolves
+     * them.
      */
     @Override
     public boolean isReady(StateSnapshot state) {
@@ -142,6 +144,17 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
     @Override
     public List<Command> commands(List<String> removed, List<ACLToken> written) {
         return Stream.concat(removals(removed), writes(written)).toList();
+    }
+
+    /**
+     * A name needs a gated feature, but must not hold up a change of the token's permissions. Without a hash, the replica
+     * still counts as outdated.
+     */
+    @Override
+    public @Nullable ACLToken substitute(ACLToken rejected) {
+        return rejected.name().isEmpty()
+                ? null
+                : ACLTokenBuilder.from(rejected).name("").hash(null).build();
     }
 
     private static Stream<Command> removals(List<String> keys) {

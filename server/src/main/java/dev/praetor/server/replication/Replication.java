@@ -12,6 +12,7 @@ import dev.praetor.server.auth.AclLookup;
 import dev.praetor.server.auth.remote.AclCalls;
 import dev.praetor.server.auth.remote.RemoteTokenResolver;
 import dev.praetor.server.auth.remote.SecondaryTokenResolver;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.settings.PrimarySettings;
@@ -50,11 +51,12 @@ public final class Replication {
             Clock clock,
             Timers timers,
             Executor executor,
-            LeaderObserver metrics) {
+            LeaderObserver metrics,
+            FailingEntries failing) {
         this.acl = acl;
         this.primary = new RoutedPrimary(settings.name(), router, others);
         this.tools = new ReplicationTools(
-                settings, primary, consensus, clock, timers, executor, metrics, new ReplicationFailures());
+                settings, primary, consensus, clock, timers, executor, metrics, new ReplicationFailures(), failing);
         this.status = new AclReplicationTracker(settings, clock);
     }
 

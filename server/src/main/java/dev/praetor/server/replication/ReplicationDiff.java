@@ -52,8 +52,4 @@ public record ReplicationDiff(List<String> removed, List<String> written) {
                 ? Long.compareUnsigned(original.index(), since) > 0
                 : !Objects.equals(original.content(), replica.content());
     }
-
-    boolean isEmpty() {
-        return removed.isEmpty() && written.isEmpty();
-    }
 }

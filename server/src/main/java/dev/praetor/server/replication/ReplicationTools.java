@@ -1,8 +1,11 @@
 package dev.praetor.server.replication;
 
+import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.Timers;
 import dev.praetor.consensus.Consensus;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.settings.PrimarySettings;
 import java.util.concurrent.Executor;
@@ -22,10 +25,19 @@ public record ReplicationTools(
         Timers timers,
         Executor executor,
         LeaderObserver observer,
-        ReplicationFailures failures) {
+        ReplicationFailures failures,
+        FailingEntries failingEntries) {
+
+    /** Moves processing from other threads to the leader's executor, because there may be many objects to compare. */
+    <T> Reply<T> onExecutor(Reply<T> reply) {
+        PendingReply<T> result = new PendingReply<>(reply::cancel);
+        reply.whenDone(outcome -> executor.execute(() -> result.complete(outcome)));
+        return result;
+    }
 
     /** Returns a copy that uses the executor of one leader task. */
     ReplicationTools withExecutor(Executor taskExecutor) {
-        return new ReplicationTools(settings, primary, consensus, clock, timers, taskExecutor, observer, failures);
+        return new ReplicationTools(
+                settings, primary, consensus, clock, timers, taskExecutor, observer, failures, failingEntries);
     }
 }

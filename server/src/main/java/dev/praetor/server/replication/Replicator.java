@@ -2,9 +2,12 @@ package dev.praetor.server.replication;
 
 import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.Reply;
+import dev.praetor.server.failing.Failures;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.TaskSchedule;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +36,7 @@ public final class Replicator<S, R> implements LeaderTask {
     private final boolean needsToken;
     private final LongFunction<Pacing> initialPacing;
     private final RoundObserver observer;
-    private final CommandQueue commands;
+    private final Failures failures;
 
     private final TaskSchedule schedule;
 
@@ -41,7 +44,7 @@ public final class Replicator<S, R> implements LeaderTask {
     private Pacing pacing;
     private Progress progress = Progress.UNKNOWN;
 
-    private @Nullable Reply<Progress> round;
+    private @Nullable Reply<Round.Result<R>> round;
 
     /**
      * @param needsToken whether replication requires a replication token
@@ -59,7 +62,7 @@ public final class Replicator<S, R> implements LeaderTask {
         this.needsToken = needsToken;
         this.initialPacing = initialPacing;
         this.observer = observer;
-        this.commands = new CommandQueue(tools.consensus(), tools.timers(), kind.maxInFlight());
+        this.failures = tools.failingEntries().of("replication");
         this.pacing = initialPacing.apply(now());
     }
 
@@ -89,27 +92,23 @@ public final class Replicator<S, R> implements LeaderTask {
         }
         pacing = pacing.started(now());
         Executor callbacks = schedule.callbacks();
-        Reply<Progress> requested = new Round<>(kind, tools, commands, term, secret, progress).run();
+        Reply<Round.Result<R>> requested = new Round<>(kind, tools, failures, term, secret, progress).run();
         round = requested;
         requested.whenDone(outcome -> callbacks.execute(() -> onRoundFinished(outcome)));
     }
 
-    private void onRoundFinished(Outcome<Progress> outcome) {
+    private void onRoundFinished(Outcome<Round.Result<R>> outcome) {
         switch (outcome) {
-            case Outcome.Success<Progress>(Progress reached) -> {
-                progress = reached;
+            case Outcome.Success<Round.Result<R>>(Round.Result<R> result) -> {
+                progress = result.progress();
                 pacing = pacing.succeeded();
-                tools.failures().clear(kind.metric());
-                observer.succeeded(reached.listed());
-                tools.observer().replicated(kind.metric(), reached.listed());
+                report(result);
             }
-            case Outcome.Failure<Progress>(Throwable cause) -> {
+            case Outcome.Failure<Round.Result<R>>(Throwable cause) -> {
                 progress = Progress.UNKNOWN;
                 pacing = pacing.failed();
                 String message = String.valueOf(cause.getMessage());
-                observer.failed(message);
-                tools.failures().record(kind.metric(), message);
-                tools.observer().replicationFailed(kind.metric());
+                reportFailure(message);
                 LOG.atWarn()
                         .addKeyValue("error", message)
                         .log("{} replication error (will retry if still leader)", kind.name());
@@ -121,6 +120,32 @@ public final class Replicator<S, R> implements LeaderTask {
         } else {
             beginWhenDiscovered(now() + delay.toNanos());
         }
+    }
+
+    /** The reported index promises that everything up to it is replicated, so it waits for the failing objects. */
+    private void report(Round.Result<R> result) {
+        List<String> failing = new ArrayList<>(result.postponed());
+        result.rejected().forEach(rejection -> failing.add(rejection.change().key()));
+        failures.retain(failing);
+        for (RoundWrites.Rejection<R> rejection : result.rejected()) {
+            Change<R> change = rejection.change();
+            failures.failed(change.key(), change.version(), kind.subject(change.key()), rejection.error());
+        }
+        if (failing.isEmpty()) {
+            tools.failures().clear(kind.metric());
+            observer.succeeded(progress.listed());
+            tools.observer().replicated(kind.metric(), progress.listed());
+        } else {
+            // Reading the status needs no token, so it names no object.
+            reportFailure("only " + failing.size() + (failing.size() == 1 ? " entry" : " entries")
+                    + " cannot be stored; see the \"entries\" check of praetor doctor");
+        }
+    }
+
+    private void reportFailure(String message) {
+        observer.failed(message);
+        tools.failures().record(kind.metric(), message);
+        tools.observer().replicationFailed(kind.metric());
     }
 
     /** Starts a round as soon as the primary datacenter is discovered, or at the deadline. */
@@ -141,6 +166,7 @@ public final class Replicator<S, R> implements LeaderTask {
         schedule.cancel();
         tools.observer().replicationStopped(kind.metric());
         tools.failures().clear(kind.metric());
+        failures.clear();
         if (round != null) {
             round.cancel();
         }

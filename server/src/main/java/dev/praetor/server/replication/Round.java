@@ -1,16 +1,16 @@
 package dev.praetor.server.replication;
 
-import dev.praetor.base.reply.PendingReply;
+import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;
 import dev.praetor.model.wire.Unsigned;
-import dev.praetor.state.command.Command;
+import dev.praetor.server.failing.Failures;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 
 /**
  * One replication round: lists all objects of a kind in the primary datacenter and writes the differences locally.
@@ -25,21 +25,22 @@ import java.util.TreeSet;
  *   <li>A fetch must return every requested object, in the listed version or a later one.
  * </ul>
  *
- * @param commands applies the writes
+ * <p>An object that cannot be stored does not fail the round. Later rounds find it again, because they compare
+ * contents, and skip it until it changes or its retry is due.
+ *
+ * @param failures the objects that earlier rounds could not store
  * @param term the term of all writes
  * @param secret the replication token
  * @param last the result of the previous round
  */
 record Round<S, R>(
-        ReplicatedKind<S, R> kind,
-        ReplicationTools tools,
-        CommandQueue commands,
-        long term,
-        String secret,
-        Progress last) {
+        ReplicatedKind<S, R> kind, ReplicationTools tools, Failures failures, long term, String secret, Progress last) {
 
-    /** Waits for the list to change, unless the progress is unknown, and replicates it. */
-    Reply<Progress> run() {
+    /** @param postponed the keys of the failing objects that were not retried */
+    record Result<R>(Progress progress, List<RoundWrites.Rejection<R>> rejected, List<String> postponed) {}
+
+    /** Waits for a change or a retry, unless the progress is unknown, and replicates the list. */
+    Reply<Result<R>> run() {
         if (!last.isKnown()) {
             return replicateFromLeader();
         }
@@ -47,19 +48,23 @@ record Round<S, R>(
                 .then(listing -> last.isAheadOf(listing.index()) ? replicateFromLeader() : replicate(listing));
     }
 
-    private Reply<Progress> replicateFromLeader() {
+    private Reply<Result<R>> replicateFromLeader() {
         return list(consistent()).then(this::replicate);
     }
 
     private Reply<Listing<S>> list(QueryOptions options) {
-        return onLeaderExecutor(kind.list(tools.primary(), options));
+        return tools.onExecutor(kind.list(tools.primary(), options));
     }
 
     private QueryOptions stale(@Unsigned long index) {
+        // Zero would select the default wait.
+        Duration wait =
+                failures.size() == 0 ? Duration.ZERO : failures.untilRetry().plusMillis(1);
         return new QueryOptionsBuilder()
                 .token(secret)
                 .allowStale(true)
                 .minQueryIndex(index)
+                .maxQueryTime(wait)
                 .build();
     }
 
@@ -67,35 +72,45 @@ record Round<S, R>(
         return new QueryOptionsBuilder().token(secret).requireConsistent(true).build();
     }
 
-    /**
-     * Moves processing from the network threads to the leader's executor, because there may be many objects to compare.
-     */
-    private <T> Reply<T> onLeaderExecutor(Reply<T> reply) {
-        PendingReply<T> result = new PendingReply<>(reply::cancel);
-        reply.whenDone(outcome -> tools.executor().execute(() -> result.complete(outcome)));
-        return result;
-    }
-
-    private Reply<Progress> replicate(Listing<S> listing) {
+    private Reply<Result<R>> replicate(Listing<S> listing) {
         // The leader's index is lower after a restore.
-        @Unsigned long since = last.isAheadOf(listing.index()) ? 0 : last.listed();
+        @Unsigned long since = last.isAheadOf(listing.index()) || failures.isFull() ? 0 : last.listed();
         Map<String, S> listed = new HashMap<>();
         List<Entry> original = new ArrayList<>();
         for (S object : listing.objects()) {
             Entry entry = kind.entry(object);
-            original.add(entry);
+            // An object without a hash is compared by its index, which would hide that it has failed.
+            original.add(failures.contains(entry.key()) ? new Entry(entry.key(), entry.content(), since + 1) : entry);
             listed.put(entry.key(), object);
         }
         ReplicationDiff difference =
                 ReplicationDiff.of(original, kind.localEntries(tools.consensus().snapshot()), since);
         Progress progress = new Progress(listing.index(), listing.index());
-        if (difference.isEmpty()) {
-            return Reply.of(progress);
+        boolean retries = failures.startRetry();
+        List<String> postponed = new ArrayList<>();
+        List<Change<R>> changes = new ArrayList<>();
+        List<S> changed = new ArrayList<>();
+        for (String key : Lists.concat(difference.removed(), difference.written())) {
+            S object = listed.get(key);
+            if (!retries
+                    && failures.contains(
+                            key, object == null ? 0 : kind.entry(object).index())) {
+                postponed.add(key);
+            } else if (object == null) {
+                changes.add(Change.deletion(key));
+            } else {
+                changed.add(object);
+            }
         }
-        List<S> changed = difference.written().stream().map(listed::get).toList();
-        return fetch(changed)
-                .then(objects -> commands.apply(term, commands(difference.removed(), objects))
-                        .map(_ -> including(progress, objects)));
+        return fetch(changed).then(objects -> {
+            for (R object : objects) {
+                Entry entry = kind.fetchedEntry(object);
+                changes.add(new Change<>(entry.key(), entry.index(), object));
+            }
+            return new RoundWrites<>(kind, tools, term, failures)
+                    .store(changes, postponed)
+                    .map(rejected -> new Result<>(including(progress, objects), rejected, postponed));
+        });
     }
 
     private Progress including(Progress listed, List<R> written) {
@@ -115,7 +130,7 @@ record Round<S, R>(
     }
 
     private Reply<List<R>> fetch(List<S> changed, QueryOptions options) {
-        return onLeaderExecutor(kind.fetch(tools.primary(), changed, options));
+        return tools.onExecutor(kind.fetch(tools.primary(), changed, options));
     }
 
     /** A missing object may have been deleted since, but the server may also not have seen it yet. */
@@ -126,12 +141,6 @@ record Round<S, R>(
             Long index = indexes.get(entry.key());
             return index != null && Long.compareUnsigned(index, entry.index()) >= 0;
         });
-    }
-
-    private List<Command> commands(List<String> removed, List<R> written) {
-        TreeSet<String> toDelete = new TreeSet<>(removed);
-        toDelete.addAll(kind.nameConflicts(tools.consensus().snapshot(), written));
-        return kind.commands(List.copyOf(toDelete), written);
     }
 
     /** Omits the secret. */

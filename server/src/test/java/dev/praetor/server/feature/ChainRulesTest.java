@@ -16,6 +16,8 @@ import dev.praetor.server.TestEntries;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.endpoint.config.BootstrapConfigEntries;
+import dev.praetor.server.failing.FailingEntries;
+import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.config.ConfigTables;
 import dev.praetor.state.config.FindEntries;
@@ -87,7 +89,12 @@ final class ChainRulesTest {
                 server -> server.call(ConfigMethods.DELETE, delete).deleted(),
                 server -> {
                     Consensus consensus = server.node.consensus();
-                    new BootstrapConfigEntries(consensus, "dc1", List.of(HTTP))
+                    new BootstrapConfigEntries(
+                                    consensus,
+                                    "dc1",
+                                    List.of(HTTP),
+                                    new FailingEntries(server.clock).of("bootstrap"),
+                                    new TaskSchedule(server.timers, Runnable::run))
                             .start(consensus.leadership().term());
                     return ConfigTables.lookup(consensus.snapshot()).proxyDefaults() != null;
                 });

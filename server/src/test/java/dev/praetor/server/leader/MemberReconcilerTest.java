@@ -20,6 +20,7 @@ import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.SessionMethods;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestFailures;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.auth.NodeTokens;
@@ -257,6 +258,30 @@ class MemberReconcilerTest {
         gossip.failed("original");
         assertThat(node(server, "original")).isNull();
         assertThat(serfHealth(server, "copy").status()).isEqualTo("passing");
+    }
+
+    @Test
+    void membersThatCannotBeRegisteredAreNamedAndHoldUpNoOther() {
+        TestServer server = leader();
+        gossip.alive(FakeGossip.client("original", ID));
+        gossip.alive(FakeGossip.client("copy", ID));
+        gossip.alive(FakeGossip.server("rival", UUID.randomUUID().toString(), 8400, Map.of("bootstrap", "1")));
+        server.advance(Duration.ofSeconds(5));
+        long index = lastLogIndex(server);
+
+        server.advance(Duration.ofMinutes(2));
+        assertThat(lastLogIndex(server) - index).isZero();
+        assertThat(TestFailures.of(server))
+                .satisfiesExactly(
+                        copy -> assertThat(copy).startsWith("node \"copy\"").contains("belongs to the live agent"),
+                        rival -> assertThat(rival).startsWith("node \"rival\"").contains("bootstrap mode"));
+        gossip.alive(FakeGossip.client("web-1", OTHER_ID));
+        gossip.failed("web-1");
+        assertThat(serfHealth(server, "web-1").status()).isEqualTo("critical");
+
+        gossip.reaped("copy");
+        gossip.reaped("rival");
+        assertThat(TestFailures.of(server)).isEmpty();
     }
 
     @Test

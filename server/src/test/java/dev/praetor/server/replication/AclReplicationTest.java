@@ -28,6 +28,7 @@ import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderObserver.Work;
 import dev.praetor.server.leader.LeaderTask;
@@ -98,7 +99,8 @@ class AclReplicationTest {
                             metrics.put(kind, -1L);
                         }
                     },
-                    new ReplicationFailures()),
+                    new ReplicationFailures(),
+                    new FailingEntries(secondary.clock)),
             status);
 
     /** The index replicated by the last round for each kind, or -1 if the round failed. */

@@ -20,6 +20,7 @@ import dev.praetor.protocol.RpcResponse;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.settings.PrimarySettings;
 import dev.praetor.state.command.Command;
@@ -58,7 +59,8 @@ class ConfigReplicationTest {
                     secondary.timers,
                     new RunToCompletion(),
                     LeaderObserver.NONE,
-                    new ReplicationFailures()),
+                    new ReplicationFailures(),
+                    new FailingEntries(secondary.clock)),
             false,
             Pacing::standard,
             RoundObserver.NONE);

@@ -37,6 +37,7 @@ import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.server.RunToCompletion;
 import dev.praetor.server.TestCluster;
 import dev.praetor.server.TestServer;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.leader.LeaderObserver;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.settings.PrimarySettings;
@@ -111,7 +112,8 @@ class ConvergenceTest {
                 secondary.timers,
                 new RunToCompletion(),
                 LeaderObserver.NONE,
-                new ReplicationFailures());
+                new ReplicationFailures(),
+                new FailingEntries(secondary.clock));
         tasks.addAll(AclReplication.tasks(tools, new AclReplicationTracker(settings, secondary.clock)));
         for (ReplicatedKind<?, ?> kind : List.of(
                 new ReplicatedConfigEntries(TestServer.DATACENTER, secondary.node.consensus()::snapshot),

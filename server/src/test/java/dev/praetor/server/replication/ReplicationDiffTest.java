@@ -67,9 +67,8 @@ class ReplicationDiffTest {
             }
             since = index;
             assertThat(contents(replica)).as("seed %d, round %d", seed, round).isEqualTo(contents(original));
-            assertThat(ReplicationDiff.of(List.copyOf(original.values()), List.copyOf(replica.values()), 0)
-                            .isEmpty())
-                    .isTrue();
+            assertThat(ReplicationDiff.of(List.copyOf(original.values()), List.copyOf(replica.values()), 0))
+                    .isEqualTo(new ReplicationDiff(List.of(), List.of()));
         }
     }
 

@@ -20,6 +20,16 @@ class ProxyCheckTest {
     }
 
     @Test
+    void namesProxiesWhoseConfigurationCannotBeUpdated() {
+        List<ProxyStatus> proxies =
+                ProxyStatus.STATES.stream().map(state -> proxy(state, state)).toList();
+
+        assertThat(ProxyCheck.of(proxies, List.of(), false))
+                .flatExtracting(Observation::subjects)
+                .containsExactly("degraded", "rejected");
+    }
+
+    @Test
     void namesOnlyHealthyProxiesWithoutAStream() {
         List<ProxyStatus> proxies = List.of(
                 proxy("synced", ProxyStatus.SYNCED),

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * changes nothing, so a reconnection writes only the differences. Confined to the leader's executor.
  *
  * <p>A peer sends all instances of a service whenever one changes. The importer remembers the services that change, and
- * decodes and writes only their changed instances. The caller must therefore propose every command, in order, and drop
- * the importer if one fails.
+ * decodes and writes only their changed instances. The caller must therefore propose every command, in order, and
+ * report each one that {@linkplain #failed fails}.
  */
 final class Importer {
 
@@ -85,6 +85,28 @@ final class Importer {
         };
     }
 
+    /** Makes the next version of a resource a complete write, because this one was not stored. */
+    void failed(StreamProto.Update update, StateSnapshot state) {
+        if (update.resourceUrl().equals(StreamProto.SERVICE_URL)) {
+            String key = Names.lower(update.resourceId());
+            recent.remove(key);
+            ImportedService stored = ImportedCatalog.get(state, peering.name(), key);
+            if (stored != null && !sizes.containsKey(key)) {
+                resize(key, ImportRules.size(stored));
+            }
+        }
+    }
+
+    /** Returns false for a service that is not on the latest list, and so is not missed. */
+    boolean expects(StreamProto.Update update) {
+        return !update.resourceUrl().equals(StreamProto.SERVICE_URL) || isListed(Names.lower(update.resourceId()));
+    }
+
+    /** With a wildcard, Consul sends the mesh endpoints of discovery chains that it does not list. */
+    private boolean isListed(String key) {
+        return listed == null || listed.contains(key) || key.endsWith(ImportedService.PROXY_SUFFIX);
+    }
+
     private @Nullable Command service(String name, byte[] resource, StateSnapshot state, boolean settled) {
         String key = Names.lower(name);
         ReceivedService earlier = recent.get(key);
@@ -119,10 +141,7 @@ final class Importer {
 
     /** Checks the export list and the peer's limits, and records the service's new size. */
     private void admit(String key, long size) {
-        // With a wildcard, Consul sends the mesh endpoints of discovery chains that it does not list.
-        ImportRules.require(
-                listed == null || listed.contains(key) || key.endsWith(ImportedService.PROXY_SUFFIX),
-                "the service is not on the list of exported services");
+        ImportRules.require(isListed(key), "the service is not on the list of exported services");
         // Each service has up to two rows: its instances and its mesh endpoints.
         ImportRules.require(
                 sizes.size() < 2 * ImportRules.MAX_SERVICES || sizes.containsKey(key),

@@ -2,6 +2,8 @@ package dev.praetor.grpc.peering;
 
 import dev.praetor.grpc.peering.StreamProto.Envelope;
 import dev.praetor.model.peering.ImportedService;
+import dev.praetor.server.failing.Failures;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.state.table.Names;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -16,19 +18,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a stream has yet to send. It keeps the latest version of each resource instead of a queue of versions, so a slow
- * peer costs no memory. Pure; confined to the leader's executor.
+ * peer costs no memory. Confined to the leader's executor.
  */
 final class Outbox {
 
     /** The limit of both sides on the size of a message, less room for its envelope. */
     static final int MAX_RESOURCE_BYTES = (8 << 20) - 4096;
 
-    private static final Logger LOG = LoggerFactory.getLogger("agent.server.peering");
     private static final int BATCH_BYTES = 256 * 1024;
     private static final int MAX_DEFERRED_BYTES = 64 * 1024;
     private static final String LIST_ID = "exported-service-list";
@@ -49,8 +48,12 @@ final class Outbox {
     private ByteArrayOutputStream control = new ByteArrayOutputStream();
     private boolean urgent;
     private int nonce;
+    private final String peer;
+    private final Failures oversized;
 
-    Outbox() {
+    Outbox(String peer, Failures oversized) {
+        this.peer = peer;
+        this.oversized = oversized;
         ORDER.forEach(url -> topics.put(url, new Topic()));
     }
 
@@ -100,6 +103,7 @@ final class Outbox {
                 .retainAll(offer.services().keySet());
         topic(StreamProto.SERVICE_URL).unsent.retainAll(offer.services().keySet());
         offer.services().forEach((id, resource) -> offer(StreamProto.SERVICE_URL, id, resource));
+        oversized.retain(offer.services().keySet());
         spellings.clear();
         offer.names().stream()
                 .filter(name -> !Names.lower(name).endsWith(ImportedService.PROXY_SUFFIX))
@@ -118,9 +122,10 @@ final class Outbox {
         return spellings.keySet();
     }
 
-    /** Drops all resources, because the peering has ended. */
+    /** Drops all resources, because the stream is ending. */
     void withdraw() {
         topics.values().forEach(topic -> topic.subscribed = false);
+        oversized.clear();
     }
 
     /** Returns whether a batch is due. */
@@ -159,13 +164,13 @@ final class Outbox {
     /** An oversized message would end the stream, and with it the updates of all other services. */
     private void write(String url, String id, byte[] resource, ByteArrayOutputStream batch) {
         if (resource.length > MAX_RESOURCE_BYTES) {
-            LOG.atError()
-                    .addKeyValue("resource", id)
-                    .addKeyValue("bytes", resource.length)
-                    .addKeyValue("limit", MAX_RESOURCE_BYTES)
-                    .log("cannot export a service that exceeds the message size limit");
+            oversized.failed(
+                    id,
+                    Subject.peeredService(peer, id),
+                    "its " + resource.length + " bytes exceed the message size limit of " + MAX_RESOURCE_BYTES);
             return;
         }
+        oversized.remove(id);
         nonce++;
         StreamProto.Update update = new StreamProto.Update(
                 HexFormat.of().toHexDigits(nonce), url, id, new StreamProto.Any(url, resource), StreamProto.UPSERT);

@@ -10,6 +10,7 @@ import dev.praetor.grpc.peering.StreamProto.Ack;
 import dev.praetor.grpc.peering.StreamProto.Envelope;
 import dev.praetor.model.peering.Peering;
 import dev.praetor.model.peering.PeeringId;
+import dev.praetor.server.failing.FailingEntries;
 import dev.praetor.server.peering.LeaderTerm;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.peering.PeeringStateModule;
@@ -35,6 +36,10 @@ final class PeerSession {
     private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(7);
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration TERMINATION_GRACE = Duration.ofSeconds(3);
+
+    /** A new stream interrupts the other services for a moment, so a retry opens one at most once a minute. */
+    private static final int TICKS_BEFORE_RESYNC = 30;
+
     private static final int MESSAGES_PER_TASK = 64;
     private static final int MAX_PROPOSALS = 64;
     private static final long MAX_PROPOSED_BYTES = 1 << 20;
@@ -49,12 +54,14 @@ final class PeerSession {
     private final Inbox inbox;
     private final StreamActivity activity;
     private final Consumer<PeerSession> onEnd;
-    private final Outbox outbox = new Outbox();
+    private final Outbox outbox;
+    private final UnstoredResources unstored;
     private final SendSlot slot;
 
     /** Null until the session has subscribed. */
     private @Nullable Importer importer;
 
+    private long ticks;
     private int proposals;
     private long proposedBytes;
     private boolean responded;
@@ -77,6 +84,9 @@ final class PeerSession {
         this.inbox = inbox;
         this.activity = activity;
         this.onEnd = onEnd;
+        FailingEntries failing = leader.context().failingEntries();
+        this.outbox = new Outbox(peering.name(), failing.of("export"));
+        this.unstored = new UnstoredResources(peering.name(), failing.of("import"), Importer.MAX_PEER_BYTES / 8);
         this.slot = new SendSlot(() -> leader.executor().execute(this::flush));
         this.lastHeartbeat = leader.now();
     }
@@ -129,9 +139,22 @@ final class PeerSession {
         if (responded && proposals == 0) {
             markConnected();
         }
+        ticks++;
+        retry();
         outbox.add(Envelope.HEARTBEAT);
         flush();
         leader.after(HEARTBEAT_INTERVAL, this::tick);
+    }
+
+    private void retry() {
+        if (!unstored.startRetry()) {
+            return;
+        }
+        if (unstored.isIncomplete() && ticks >= TICKS_BEFORE_RESYNC) {
+            close(new Status(Code.UNAVAILABLE, "failed to store too much of the peer's data; requesting it again"));
+        } else {
+            unstored.failed().forEach(update -> store(update, false));
+        }
     }
 
     /**
@@ -187,7 +210,10 @@ final class PeerSession {
                     .addKeyValue("peer_name", peering.name())
                     .log("the peer deleted the peering; removing its imported data");
             terminating = true;
-            propose(new Command(PeeringStateModule.TERMINATE, new PeeringId(peering.id())), 0, () -> close(Status.OK));
+            propose(
+                    new Command(PeeringStateModule.TERMINATE, new PeeringId(peering.id())),
+                    0,
+                    error -> close(error.isEmpty() ? Status.OK : storeFailure(error)));
         }
     }
 
@@ -231,16 +257,23 @@ final class PeerSession {
                     "unsupported operation: \""
                             + (update.operation() == 0 ? "OPERATION_UNSPECIFIED" : update.operation()) + "\"");
         } else {
-            store(update);
+            store(update, true);
         }
     }
 
-    private void store(StreamProto.Update update) {
+    /** @param isNew false for a retry, which the peer is not told about */
+    private void store(StreamProto.Update update, boolean isNew) {
         Importer resources = Objects.requireNonNull(importer);
         Command command;
         try {
             command = resources.command(update, leader.state(), proposals == 0);
         } catch (BadMessageException invalid) {
+            if (resources.expects(update)) {
+                unstored.rejected(update, String.valueOf(invalid.getMessage()));
+            }
+            if (!isNew) {
+                return;
+            }
             reject(
                     update,
                     Code.INTERNAL,
@@ -251,33 +284,50 @@ final class PeerSession {
         }
         if (update.resourceUrl().equals(StreamProto.LIST_URL)) {
             activity.imported = resources.names();
+            unstored.retainServices(resources.names());
         }
         Ack ack = new Ack("", update.nonce(), update.resourceUrl(), null);
         Runnable stored = () -> {
-            acknowledge(ack);
+            if (isNew) {
+                acknowledge(ack);
+            }
             if (ack.resourceUrl().equals(StreamProto.BUNDLE_URL)) {
                 markConnected();
             }
         };
         if (command == null) {
+            unstored.unchanged(update);
             stored.run();
-        } else {
-            propose(command, update.resource().value().length + update.nonce().length(), stored);
+            return;
         }
+        UnstoredResources.Write write = unstored.started(update);
+        propose(command, update.resource().value().length + update.nonce().length(), error -> {
+            unstored.finished(write, error);
+            if (error.isEmpty()) {
+                stored.run();
+            } else if (update.resourceUrl().equals(StreamProto.LIST_URL)) {
+                // All services depend on the list. It only removes rows, so the next stream can store it.
+                close(storeFailure(error));
+            } else {
+                resources.failed(update, leader.state());
+            }
+        });
     }
 
-    /** The peer never repeats a resource, so a failed write ends the stream. The next stream sends everything again. */
-    private void propose(Command command, long bytes, Runnable applied) {
+    private static Status storeFailure(String error) {
+        return new Status(Code.UNAVAILABLE, "failed to store the peer's data: " + error);
+    }
+
+    /** @param done gets the error, or an empty string, unless the stream has ended */
+    private void propose(Command command, long bytes, Consumer<String> done) {
         proposals++;
         activity.proposalStarted();
         proposedBytes += bytes;
         leader.propose(command, error -> {
             proposals--;
             proposedBytes -= bytes;
-            if (!error.isEmpty()) {
-                close(new Status(Code.UNAVAILABLE, "failed to store the peer's data: " + error));
-            } else if (!closed) {
-                applied.run();
+            if (!closed) {
+                done.accept(error);
                 receive();
             }
             activity.proposalFinished();
@@ -349,6 +399,8 @@ final class PeerSession {
         closed = true;
         inbox.ended(status);
         inbox.clear();
+        outbox.withdraw();
+        unstored.clear();
         link.close(status);
         String error = terminating
                 ? ""

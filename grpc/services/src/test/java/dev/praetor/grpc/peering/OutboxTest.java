@@ -2,7 +2,10 @@ package dev.praetor.grpc.peering;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.base.time.ManualClock;
+import dev.praetor.server.failing.FailingEntries;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class OutboxTest {
 
-    private final Outbox outbox = new Outbox();
+    private final ManualClock clock = new ManualClock();
+    private final FailingEntries failing = new FailingEntries(clock);
+    private final Outbox outbox = new Outbox("east", failing.of("export"));
 
     private static ExportCatalog.Offer offer(String... names) {
         Map<String, byte[]> services = new TreeMap<>();
@@ -32,6 +37,24 @@ class OutboxTest {
                     Objects.requireNonNull(StreamProto.ENVELOPE.decode(message).response()));
         }
         return updates;
+    }
+
+    @Test
+    void anOversizedServiceIsNamedAndHoldsUpNoOther() {
+        outbox.subscribe(StreamProto.SERVICE_URL);
+        outbox.offer(offer("api", "web"));
+        outbox.update("api", new byte[Outbox.MAX_RESOURCE_BYTES + 1]);
+
+        assertThat(sent()).extracting(StreamProto.Update::resourceId).containsExactly("web");
+        assertThat(outbox.hasNext()).isFalse();
+        clock.advance(Duration.ofSeconds(5));
+        assertThat(failing.lasting())
+                .extracting(failure -> failure.subject().description())
+                .containsExactly("service \"api\" of the peering \"east\"");
+
+        outbox.update("api", new byte[] {2});
+        assertThat(sent()).extracting(StreamProto.Update::resourceId).containsExactly("api");
+        assertThat(failing.lasting()).isEmpty();
     }
 
     @Test

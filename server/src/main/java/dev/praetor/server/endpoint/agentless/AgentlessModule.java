@@ -64,7 +64,13 @@ public final class AgentlessModule implements ServerModule {
         Consensus consensus = context.consensus();
         tracker = registry.leaderTask(
                 "check_tracker",
-                executor -> new CheckTracker(consensus, this::settings, context.clock(), context.timers(), executor));
+                executor -> new CheckTracker(
+                        consensus,
+                        this::settings,
+                        context.failingEntries().of("update of check results"),
+                        context.clock(),
+                        context.timers(),
+                        executor));
         registry.leaderTask(
                 "restored_checks", executor -> new RestoredDefinitions(consensus, context.timers(), executor));
         AgentlessRegister register = new AgentlessRegister(

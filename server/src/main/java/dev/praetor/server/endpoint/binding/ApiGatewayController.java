@@ -4,15 +4,17 @@ import dev.praetor.base.reply.Outcome;
 import dev.praetor.base.reply.PendingReply;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.base.time.Timers;
+import dev.praetor.consensus.Submission;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.EntryId;
 import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.failing.Failures;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.server.leader.LeaderTask;
-import dev.praetor.server.leader.LeaderWrites;
 import dev.praetor.server.module.ServerContext;
+import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -25,8 +27,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies the {@link BindingPlan} whenever config entries change. One round runs at a time, and a write that fails does
@@ -34,14 +34,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ApiGatewayController implements LeaderTask {
 
-    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
-    private static final Duration RETRY = Duration.ofSeconds(5);
-
     /** The maximum number of concurrent writes. */
     private static final int WINDOW = 64;
 
     private final ServerContext context;
-    private final LeaderWrites log;
+    private final Failures failures;
     private final Executor executor;
     private final BindingPlan plan;
 
@@ -66,13 +63,16 @@ public final class ApiGatewayController implements LeaderTask {
     private final Queue<PendingReply<Void>> awaitingThisRound = new ArrayDeque<>();
     private long term;
     private int inFlight;
-    private boolean failed;
+
+    /** The keys of the entries that the current round has failed to write. */
+    private final Set<String> failed = new HashSet<>();
+
     private Iterator<BindingPlan.Write> pending = Collections.emptyIterator();
     private Timers.@Nullable Timeout retry;
 
     public ApiGatewayController(ServerContext context, Executor executor) {
         this.context = context;
-        this.log = new LeaderWrites(context.consensus());
+        this.failures = context.failingEntries().of("API gateway binding");
         this.executor = executor;
         this.plan = new BindingPlan(context.isPrimaryDatacenter());
     }
@@ -127,6 +127,7 @@ public final class ApiGatewayController implements LeaderTask {
     public void stop() {
         running = false;
         plan.reset();
+        failures.clear();
         changedEntries.clear();
         idle.set(false);
         run++;
@@ -142,7 +143,9 @@ public final class ApiGatewayController implements LeaderTask {
         }
         cancelRetry();
         changed = false;
-        failed = false;
+        failed.clear();
+        // Every round repeats the failed writes, but only those that are due lengthen the delay.
+        failures.startRetry();
         for (PendingReply<Void> reply = awaitingNextRound.poll(); reply != null; reply = awaitingNextRound.poll()) {
             awaitingThisRound.add(reply);
         }
@@ -161,20 +164,20 @@ public final class ApiGatewayController implements LeaderTask {
         while (inFlight < WINDOW && pending.hasNext()) {
             BindingPlan.Write write = pending.next();
             inFlight++;
-            log.write(
-                    term,
-                    MessageType.CONFIG_ENTRY,
-                    new ConfigEntryRequest(context.datacenter(), write.operation(), write.entry(), Responses.NO_TOKEN),
-                    LOG,
-                    "failed to update an API gateway or route",
-                    applied -> executor.execute(() -> written(started, applied)));
+            ConfigEntryRequest request =
+                    new ConfigEntryRequest(context.datacenter(), write.operation(), write.entry(), Responses.NO_TOKEN);
+            context.consensus()
+                    .apply(new Command(MessageType.CONFIG_ENTRY, request), term)
+                    .whenDone(outcome ->
+                            executor.execute(() -> written(started, write.entry(), Submission.error(outcome))));
         }
         if (inFlight > 0) {
             return;
         }
-        if (failed) {
+        failures.retain(failed);
+        if (!failed.isEmpty()) {
             plan.reset();
-            retry = context.timers().schedule(RETRY, this::requestRound);
+            retry = context.timers().schedule(failures.untilRetry(), this::requestRound);
         }
         release(awaitingThisRound);
         idle.set(true);
@@ -183,10 +186,14 @@ public final class ApiGatewayController implements LeaderTask {
         }
     }
 
-    private void written(int started, boolean applied) {
+    private void written(int started, ConfigEntry entry, String error) {
         if (started == run) {
             inFlight--;
-            failed |= !applied;
+            if (!error.isEmpty()) {
+                String key = entry.kind() + "/" + entry.name();
+                failed.add(key);
+                failures.failed(key, Subject.configEntry(entry.kind(), entry.name()), error);
+            }
             submit(started);
         }
     }

@@ -10,25 +10,26 @@ import dev.praetor.model.config.entry.ConfigEntry;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.model.request.WriteRequest;
 import dev.praetor.server.endpoint.GatedFields;
+import dev.praetor.server.failing.Failures;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.server.leader.LeaderTask;
+import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.config.GetConfigEntry;
 import dev.praetor.state.modules.MessageType;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the entries of {@code config_entries.bootstrap} that do not exist yet. An entry can depend on others, so they
- * are written in dependency order of their kinds, and rejected ones are retried as long as a pass stores something.
- * Thread-safe.
+ * are written in dependency order of their kinds, and rejected ones are retried at once if a pass has stored
+ * something, and otherwise with backoff. Owned by the leader's executor.
  */
 public final class BootstrapConfigEntries implements LeaderTask {
 
-    private static final Logger LOG = LoggerFactory.getLogger("agent.server");
     private static final WriteRequest NO_TOKEN = new WriteRequest("");
 
     /** A check-and-set with this index only creates. */
@@ -37,8 +38,17 @@ public final class BootstrapConfigEntries implements LeaderTask {
     private final Consensus consensus;
     private final String datacenter;
     private final List<ConfigEntry> entries;
+    private final Failures failures;
+    private final TaskSchedule schedule;
 
-    public BootstrapConfigEntries(Consensus consensus, String datacenter, List<ConfigEntry> entries) {
+    public BootstrapConfigEntries(
+            Consensus consensus,
+            String datacenter,
+            List<ConfigEntry> entries,
+            Failures failures,
+            TaskSchedule schedule) {
+        this.failures = failures;
+        this.schedule = schedule;
         this.consensus = consensus;
         this.datacenter = datacenter;
         this.entries = entries.stream()
@@ -64,18 +74,19 @@ public final class BootstrapConfigEntries implements LeaderTask {
 
     @Override
     public void start(long term) {
-        StateSnapshot state = consensus.snapshot();
-        writeAll(
-                term,
-                entries.stream()
-                        .filter(entry -> new GetConfigEntry(entry.kind(), entry.name())
-                                        .run(state)
-                                        .value()
-                                == null)
-                        .toList());
+        writeMissing(term, entries);
     }
 
-    private void writeAll(long term, List<ConfigEntry> pending) {
+    private void writeMissing(long term, List<ConfigEntry> candidates) {
+        StateSnapshot state = consensus.snapshot();
+        List<ConfigEntry> pending = candidates.stream()
+                .filter(entry -> new GetConfigEntry(entry.kind(), entry.name())
+                                .run(state)
+                                .value()
+                        == null)
+                .toList();
+        failures.retain(pending.stream().map(BootstrapConfigEntries::key).toList());
+        Executor callbacks = schedule.callbacks();
         // Each callback writes its own element; the counter publishes them to the last callback.
         String[] errors = new String[pending.size()];
         AtomicInteger unfinished = new AtomicInteger(pending.size());
@@ -89,7 +100,7 @@ public final class BootstrapConfigEntries implements LeaderTask {
                     .whenDone(outcome -> {
                         errors[position] = Submission.error(outcome);
                         if (unfinished.decrementAndGet() == 0) {
-                            afterPass(term, pending, errors);
+                            callbacks.execute(() -> afterPass(term, pending, errors));
                         }
                     });
         }
@@ -105,19 +116,26 @@ public final class BootstrapConfigEntries implements LeaderTask {
                 .mapToObj(attempted::get)
                 .toList();
         if (failed.size() < attempted.size()) {
-            writeAll(term, failed);
+            writeMissing(term, failed);
             return;
         }
         for (int position = 0; position < errors.length; position++) {
             ConfigEntry entry = attempted.get(position);
-            LOG.atError()
-                    .addKeyValue("error", errors[position])
-                    .log("Failed to apply configuration entry " + entry.kind() + "/" + entry.name());
+            failures.failed(key(entry), Subject.configEntry(entry.kind(), entry.name()), errors[position]);
         }
+        schedule.after(failures.untilRetry(), () -> {
+            failures.startRetry();
+            writeMissing(term, failed);
+        });
+    }
+
+    private static String key(ConfigEntry entry) {
+        return entry.kind() + "/" + entry.name();
     }
 
     @Override
     public void stop() {
-        // Writes carry the term, so they stop with it.
+        schedule.cancel();
+        failures.clear();
     }
 }

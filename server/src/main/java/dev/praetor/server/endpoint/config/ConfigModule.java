@@ -7,6 +7,7 @@ import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.server.endpoint.Proposals;
 import dev.praetor.server.endpoint.mesh.VirtualIpActivation;
+import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.server.module.ModuleRegistry;
 import dev.praetor.server.module.ServerContext;
 import dev.praetor.server.module.ServerModule;
@@ -57,10 +58,12 @@ public final class ConfigModule implements ServerModule {
         if (context.isPrimaryDatacenter()) {
             registry.leaderTask(
                     "config_entry_bootstrap",
-                    _ -> new BootstrapConfigEntries(
+                    executor -> new BootstrapConfigEntries(
                             context.consensus(),
                             context.datacenter(),
-                            context.settings().bootstrapEntries()));
+                            context.settings().bootstrapEntries(),
+                            context.failingEntries().of("config entry bootstrap"),
+                            new TaskSchedule(context.timers(), executor)));
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.praetor.server.endpoint.config;
 
 import dev.praetor.model.acl.rule.Access;
-import dev.praetor.model.acl.rule.Authorizer;
 import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.central.ProxyCode;
 import dev.praetor.model.config.EntryKind;
@@ -11,6 +10,7 @@ import dev.praetor.model.error.ErrorCode;
 import dev.praetor.protocol.RpcException;
 import dev.praetor.protocol.auth.Permissions;
 import dev.praetor.protocol.auth.ProxyCodePermission;
+import dev.praetor.server.endpoint.EntryReadRules;
 import dev.praetor.server.endpoint.Filters;
 import dev.praetor.server.watch.AclFilter;
 import dev.praetor.state.StateSnapshot;
@@ -24,27 +24,17 @@ public final class EntryPermissions {
     /** Filters out the entries that the caller cannot read. */
     public static final AclFilter<List<ConfigEntry>> VISIBLE = new AclFilter<>(
             List.of(Resource.SERVICE, Resource.INTENTION, Resource.MESH),
-            (permissions, entries) ->
-                    Filters.keep(entries, entry -> mayRead(permissions, EntryKind.of(entry), entry.name())));
+            (permissions, entries) -> Filters.keep(
+                    entries, entry -> EntryReadRules.mayRead(permissions, EntryKind.of(entry), entry.name())));
 
     private EntryPermissions() {}
-
-    public static boolean mayRead(Authorizer permissions, EntryKind kind, String name) {
-        return switch (readResource(kind)) {
-            case null -> true;
-            case MESH ->
-                permissions.allows(Resource.MESH, Access.READ, "")
-                        || kind == EntryKind.JWT_PROVIDER && permissions.allowsAny(Resource.SERVICE, Access.WRITE);
-            case Resource namedResource -> permissions.allows(namedResource, Access.READ, name);
-        };
-    }
 
     /**
      * @throws RpcException if the token cannot read the entry
      */
     static void requireRead(Permissions permissions, EntryKind kind, String name) {
-        Resource resource = readResource(kind);
-        if (resource != null && !mayRead(permissions.authorizer(), kind, name)) {
+        Resource resource = EntryReadRules.readResource(kind);
+        if (resource != null && !EntryReadRules.mayRead(permissions.authorizer(), kind, name)) {
             throw permissions.denied(resource, Access.READ, resource == Resource.MESH ? "" : name);
         }
     }
@@ -57,28 +47,10 @@ public final class EntryPermissions {
      */
     static void requireReadStored(Permissions permissions, ConfigEntry stored, String requested) {
         EntryKind kind = EntryKind.of(stored);
-        Resource resource = readResource(kind);
-        if (resource != null && !mayRead(permissions.authorizer(), kind, stored.name())) {
+        Resource resource = EntryReadRules.readResource(kind);
+        if (resource != null && !EntryReadRules.mayRead(permissions.authorizer(), kind, stored.name())) {
             throw permissions.denied(resource, Access.READ, requested);
         }
-    }
-
-    /** Returns the resource that requires read access, or {@code null} if anyone can read this kind. */
-    private static @Nullable Resource readResource(EntryKind kind) {
-        return switch (kind) {
-            case SERVICE_DEFAULTS,
-                    SERVICE_ROUTER,
-                    SERVICE_SPLITTER,
-                    SERVICE_RESOLVER,
-                    INGRESS_GATEWAY,
-                    TERMINATING_GATEWAY,
-                    API_GATEWAY,
-                    BOUND_API_GATEWAY -> Resource.SERVICE;
-            case SERVICE_INTENTIONS -> Resource.INTENTION;
-            case PROXY_DEFAULTS, MESH, SAMENESS_GROUP -> null;
-            case EXPORTED_SERVICES, HTTP_ROUTE, TCP_ROUTE, INLINE_CERTIFICATE, FILE_SYSTEM_CERTIFICATE, JWT_PROVIDER ->
-                Resource.MESH;
-        };
     }
 
     /**

@@ -12,7 +12,7 @@ import dev.praetor.model.history.NameFilter;
 import dev.praetor.model.history.TrialSummary;
 import dev.praetor.model.history.TrialSummaryBuilder;
 import dev.praetor.model.history.TrialSummaryCodec;
-import dev.praetor.server.endpoint.config.EntryPermissions;
+import dev.praetor.server.endpoint.EntryReadRules;
 import dev.praetor.server.journal.Selection;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ public record RecordAccess(Authorizer authorizer, Access keyAccess, Access listA
             case CONFIG -> {
                 String[] parts = name.utf8().split("/", 2);
                 EntryKind kind = EntryKind.of(parts[0]);
-                yield kind != null && EntryPermissions.mayRead(authorizer, kind, parts[1]);
+                yield kind != null && EntryReadRules.mayRead(authorizer, kind, parts[1]);
             }
             case TOKEN, POLICY, ROLE, AUTH_METHOD, BINDING_RULE -> mayRead(Resource.ACL, "");
             case RESTORE -> mayRead(Resource.OPERATOR, "");
@@ -87,7 +87,7 @@ public record RecordAccess(Authorizer authorizer, Access keyAccess, Access listA
                 String[] parts = names.name().utf8().split("/", 2);
                 EntryKind entry = EntryKind.of(parts[0]);
                 yield !names.prefix() && entry != null && parts.length == 2
-                        ? EntryPermissions.mayRead(authorizer, entry, parts[1])
+                        ? EntryReadRules.mayRead(authorizer, entry, parts[1])
                         : mayRead(Resource.MESH, "")
                                 && authorizer.allowsAll(Resource.SERVICE, Access.READ)
                                 && authorizer.allowsAll(Resource.INTENTION, Access.READ);

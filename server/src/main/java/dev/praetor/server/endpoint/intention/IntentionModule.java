@@ -34,7 +34,11 @@ public final class IntentionModule implements ServerModule {
         if (context.isPrimaryDatacenter()) {
             registry.leaderTask(
                     "legacy_intentions",
-                    executor -> new LegacyIntentionConversion(context.consensus(), context.timers(), executor));
+                    executor -> new LegacyIntentionConversion(
+                            context.consensus(),
+                            context.failingEntries().of("conversion of legacy intentions"),
+                            context.timers(),
+                            executor));
         }
     }
 }

@@ -5,10 +5,13 @@ import dev.praetor.consensus.Consensus;
 import dev.praetor.consensus.Submission;
 import dev.praetor.model.config.ConfigEntryRequest;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.config.intention.ServiceIntentionsConfigEntry;
 import dev.praetor.model.intention.Intentions;
 import dev.praetor.model.operator.SystemMetadataRequest;
 import dev.praetor.model.request.RaftIndex;
 import dev.praetor.server.endpoint.Responses;
+import dev.praetor.server.failing.Failures;
+import dev.praetor.server.failing.Subject;
 import dev.praetor.server.leader.LeaderTask;
 import dev.praetor.server.leader.TaskSchedule;
 import dev.praetor.state.StateSnapshot;
@@ -31,10 +34,12 @@ final class LegacyIntentionConversion implements LeaderTask {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
     private final Consensus consensus;
+    private final Failures failures;
     private final TaskSchedule schedule;
     private long term;
 
-    LegacyIntentionConversion(Consensus consensus, Timers timers, Executor executor) {
+    LegacyIntentionConversion(Consensus consensus, Failures failures, Timers timers, Executor executor) {
+        this.failures = failures;
         this.consensus = consensus;
         this.schedule = new TaskSchedule(timers, executor);
     }
@@ -49,12 +54,14 @@ final class LegacyIntentionConversion implements LeaderTask {
     private void convert() {
         StateSnapshot state = consensus.snapshot();
         if (!KeptIntentions.arePending(state)) {
+            failures.clear();
             return;
         }
         List<ConfigEntry> missing = KeptIntentions.missingEntries(state);
+        failures.retain(missing.stream().map(ConfigEntry::name).toList());
         // An allow for all destinations must not apply before the denies that override it.
         List<Command> writes = missing.stream()
-                .filter(entry -> missing.size() == 1 || !entry.name().equals(Intentions.ALL))
+                .filter(entry -> missing.size() == 1 || !entry.name().equals(Intentions.ALL) || onlyDenies(entry))
                 .map(entry -> write(state, entry))
                 .toList();
         if (writes.isEmpty()) {
@@ -64,6 +71,13 @@ final class LegacyIntentionConversion implements LeaderTask {
             writes = List.of(new Command(MessageType.SYSTEM_METADATA, marker));
         }
         propose(writes, 0, Duration.ZERO);
+    }
+
+    private static boolean onlyDenies(ConfigEntry entry) {
+        return entry instanceof ServiceIntentionsConfigEntry intentions
+                && intentions.sources() != null
+                && intentions.sources().stream()
+                        .allMatch(source -> source.action().equals("deny"));
     }
 
     /** A check-and-set, so that a concurrent write by a client is never overwritten. */
@@ -90,10 +104,11 @@ final class LegacyIntentionConversion implements LeaderTask {
                 .apply(writes.get(next), term)
                 .whenDone(outcome -> callbacks.execute(() -> {
                     String error = Submission.error(outcome);
-                    if (!error.isEmpty()) {
-                        LOG.atError()
-                                .addKeyValue("error", error)
-                                .log("failed to convert a legacy intention; will retry");
+                    if (!error.isEmpty()
+                            && writes.get(next).request() instanceof ConfigEntryRequest write
+                            && write.entry() != null) {
+                        String name = write.entry().name();
+                        failures.failed(name, Subject.configEntry(write.entry().kind(), name), error);
                     }
                     propose(writes, next + 1, error.isEmpty() ? delay : RETRY_DELAY);
                 }));
@@ -102,5 +117,6 @@ final class LegacyIntentionConversion implements LeaderTask {
     @Override
     public void stop() {
         schedule.cancel();
+        failures.clear();
     }
 }
