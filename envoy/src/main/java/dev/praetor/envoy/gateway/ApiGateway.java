@@ -258,10 +258,12 @@ public final class ApiGateway {
             String routes = String.valueOf(port);
             Function<String, Message> chain = statName -> tcpService.isEmpty()
                     ? filters.http(certificates.protocol(), statName, routes, managerFields)
-                    : filters.tcp(reader, tcpService);
-            return certificates.config().terminatesTls()
-                    ? filters.listener(certificates.filterChains(reader, chain), true)
-                    : filters.listener(List.of(chain.apply(routes)), false);
+                    : filters.tcp(reader, tcpService, statName);
+            if (certificates.config().terminatesTls()) {
+                return filters.listener(certificates.filterChains(reader, chain), true);
+            }
+            Message plain = tcpService.isEmpty() ? chain.apply(routes) : filters.tcp(reader, tcpService);
+            return filters.listener(List.of(plain), false);
         }
     }
 

@@ -19,6 +19,8 @@ record EdgeFilters(
         String datacenter,
         @Nullable Duration fetchTimeout,
         RequestNormalization normalization) {
+    private static final String STAT_PREFIX = "ingress_upstream_";
+
     static EdgeFilters of(Gateway gateway) {
         return new EdgeFilters(
                 gateway.options(),
@@ -29,11 +31,19 @@ record EdgeFilters(
 
     /** Returns a filter chain that forwards connections to a service. */
     Message tcp(Reader reader, String service) {
+        return tcpProxy(reader, service, "upstream." + Names.stats(service, datacenter));
+    }
+
+    /** Like {@link #tcp(Reader, String)}, with metrics that are named like those of {@link #http}. */
+    Message tcp(Reader reader, String service, String statName) {
+        return tcpProxy(reader, service, STAT_PREFIX + statName);
+    }
+
+    private Message tcpProxy(Reader reader, String service, String stats) {
         CompiledDiscoveryChain chain = reader.get(Gateway.chain(service, datacenter));
         String cluster = Names.cluster(
                 chain, Chains.resolver(chain, Chains.defaultNode(chain)).target());
-        return Message.of(
-                "filters", List.of(options.tcpProxy("upstream." + Names.stats(service, datacenter), cluster)));
+        return Message.of("filters", List.of(options.tcpProxy(stats, cluster)));
     }
 
     /** Returns a filter chain that routes requests. */
@@ -46,7 +56,7 @@ record EdgeFilters(
         return Message.of(
                 "filters",
                 List.of(options.httpManager(
-                        "ingress_upstream_" + statName,
+                        STAT_PREFIX + statName,
                         protocol,
                         List.of(),
                         normalization

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import javax.security.auth.x500.X500Principal;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +39,22 @@ class ApiCertificatesTest {
         assertThat(served(indent, renewed, old)).containsEntry("[shop.test]", renewed);
     }
 
+    @Test
+    void namesTheMetricsOfATcpListenerAfterItsCertificates() throws TlsException {
+        String shop = certificate("Shop", 1, "shop.test");
+
+        assertThat(statPrefixes()).containsExactly("upstream.a.default.default.dc1");
+        assertThat(statPrefixes(shop)).containsExactly("ingress_upstream_c0");
+        assertThat(statPrefixes(shop, certificate("Blog", 1, "blog.test")))
+                .containsExactly("ingress_upstream_c0", "ingress_upstream_c1", "ingress_upstream_default");
+    }
+
+    private List<String> statPrefixes(String... certificates) {
+        return tcpFilterChains(0, certificates).stream()
+                .map(chain -> chain.messages("filters").getFirst().string("typed_config.stat_prefix"))
+                .toList();
+    }
+
     private String certificate(String commonName, int issued, String... hosts) throws TlsException {
         X500Principal subject = new X500Principal("CN=" + commonName);
         CertificateContent content = new CertificateContentBuilder(
@@ -47,8 +64,7 @@ class ApiCertificatesTest {
         return PemText.of(CertificateAuthority.of(subject, keys).sign(content, BigInteger.ONE, keys.getPublic()));
     }
 
-    /** Returns the certificates of a listener's filter chains by their server names. */
-    private Map<String, String> served(int indent, String... certificates) {
+    private List<Message> tcpFilterChains(int indent, String... certificates) {
         String key = PemText.ofPrivate(keys);
         StringJoiner steps = new StringJoiner(",");
         StringJoiner references = new StringJoiner(",");
@@ -64,14 +80,19 @@ class ApiCertificatesTest {
             {"config": {"Kind": "tcp-route", "Name": "r", "Parents": [{"Name": "gw"}], "Services": [{"Name": "a"}]}},
             {"service": {"Kind": "api-gateway", "Name": "gw", "Port": 1}}
             """.formatted(references));
-        Message listener =
-                new ProxyResources(Scenario.ofSteps(steps.toString()), "gw").tree(ResourceType.LISTENER, "a:");
+        return new ProxyResources(Scenario.ofSteps(steps.toString()), "gw")
+                .tree(ResourceType.LISTENER, "a:")
+                .messages("filter_chains");
+    }
+
+    /** Returns the certificates of a listener's filter chains by their server names. */
+    private Map<String, String> served(int indent, String... certificates) {
         Map<String, String> served = new HashMap<>();
-        for (Message chain : listener.messages("filter_chains")) {
+        for (Message chain : tcpFilterChains(indent, certificates)) {
             if (chain.get("filter_chain_match.server_names") instanceof List<?> names) {
                 Message pair = chain.messages("transport_socket.typed_config.common_tls_context.tls_certificates")
                         .getFirst();
-                assertThat(pair.string("private_key.inline_string")).isEqualTo(key);
+                assertThat(pair.string("private_key.inline_string")).isEqualTo(PemText.ofPrivate(keys));
                 served.put(names.toString(), pair.string("certificate_chain.inline_string"));
             }
         }
