@@ -1,6 +1,7 @@
 package dev.praetor.server.endpoint.mesh;
 
 import dev.praetor.base.Bytes;
+import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.reply.Reply;
 import dev.praetor.model.catalog.ServiceName;
@@ -18,17 +19,15 @@ import dev.praetor.server.endpoint.Responses;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.mesh.VirtualIpStateModule;
 import dev.praetor.state.mesh.VirtualIps;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /** Replaces a service's manual virtual IPs (http-api.md row 160). */
 record AssignManualVirtualIps(Proposals proposals)
         implements ServiceMethod<ManualVirtualIpsRequest, ManualVirtualIpsResponse> {
 
     private static final int MAX_ADDRESSES = 8;
-    private static final Pattern IPV4 =
-            Pattern.compile("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)");
 
     @Override
     public Reply<RpcResponse<ManualVirtualIpsResponse>> call(ManualVirtualIpsRequest request, Permissions permissions) {
@@ -37,20 +36,29 @@ record AssignManualVirtualIps(Proposals proposals)
             throw new RpcException(
                     "cannot associate more than " + MAX_ADDRESSES + " manual virtual IPs with the same service");
         }
-        for (String address : addresses) {
-            if (!IPV4.matcher(address).matches()) {
-                throw new RpcException(GoQuote.quote(address) + " is not a valid IPv4 address");
-            }
-        }
         ServiceVirtualIp command = new ServiceVirtualIp(
                 new PeeredServiceName(new ServiceName(request.service()), ""),
                 Bytes.EMPTY,
-                addresses.stream().distinct().sorted().toList(),
+                addresses.stream()
+                        .map(AssignManualVirtualIps::canonical)
+                        .distinct()
+                        .sorted()
+                        .toList(),
                 new RaftIndex(0, 0));
         return enabled()
                 .then(_ -> proposals.propose(VirtualIpStateModule.MANUAL_VIRTUAL_IPS, command, ""))
                 .map(applied ->
                         Responses.unshared((ManualVirtualIpsResponse) Objects.requireNonNull(applied.result())));
+    }
+
+    /** The state machine compares addresses as text, so each must have one spelling before it enters the log. */
+    private static String canonical(String address) {
+        InetAddress parsed = GoAddress.parse(address);
+        if (parsed == null) {
+            throw new RpcException(GoQuote.quote(address) + " is not a valid "
+                    + (address.contains(":") ? "IPv6" : "IPv4") + " address");
+        }
+        return GoAddress.text(parsed);
     }
 
     /** This request may be the first use of the mesh, for a service that has only a config entry. */
