@@ -28,8 +28,8 @@ public record WanTags(@Nullable String ipv6, @Nullable String ipv4, String unver
     public static WanTags of(Function<String, @Nullable String> tagged, String address) {
         String plain = tagged.apply(WAN);
         return new WanTags(
-                preferWan(tagged.apply("wan_ipv6"), tagged.apply(LAN_6)),
-                preferWan(tagged.apply("wan_ipv4"), tagged.apply(LAN_4)),
+                unlessDerived(preferWan(tagged.apply("wan_ipv6"), tagged.apply(LAN_6)), address, plain),
+                unlessDerived(preferWan(tagged.apply("wan_ipv4"), tagged.apply(LAN_4)), address, plain),
                 plain == null ? address : plain);
     }
 
@@ -56,6 +56,15 @@ public record WanTags(@Nullable String ipv6, @Nullable String ipv4, String unver
     private static @Nullable String preferWan(@Nullable String wan, @Nullable String local) {
         String chosen = wan == null ? local : wan;
         return chosen == null || chosen.isEmpty() ? null : chosen;
+    }
+
+    /**
+     * An agent copies the untagged address into the tags of its IP version. Other datacenters cannot reach that copy, so
+     * it must not hide a {@code wan} tag with another address.
+     */
+    private static @Nullable String unlessDerived(@Nullable String versioned, String untagged, @Nullable String wan) {
+        boolean replaced = wan != null && !wan.isEmpty() && !wan.equals(untagged);
+        return replaced && untagged.equals(versioned) ? null : versioned;
     }
 
     /** Returns the address to use if either IP version will do. */

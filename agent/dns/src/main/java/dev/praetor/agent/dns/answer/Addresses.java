@@ -67,7 +67,7 @@ enum Addresses {
     }
 
     private String select(int type, Function<String, @Nullable String> tags, String untagged) {
-        String tagged = this == LAN ? lan(type, tags) : wan(type, WanTags.of(tags, untagged), untagged);
+        String tagged = this == LAN ? lan(type, tags) : wan(type, WanTags.of(tags, untagged));
         return tagged == null || tagged.isEmpty() ? untagged : tagged;
     }
 
@@ -81,12 +81,11 @@ enum Addresses {
         };
     }
 
-    private static String wan(int type, WanTags wan, String untagged) {
+    private static String wan(int type, WanTags wan) {
         return switch (type) {
             case RecordTypes.A -> Objects.toString(wan.ipv4(), wan.unversioned());
             case RecordTypes.AAAA -> Objects.toString(wan.ipv6(), wan.unversioned());
-            // An agent derives wan_ipv4 from the private address. That must not hide an explicit wan tag.
-            default -> wan.ipv6() == null && untagged.equals(wan.ipv4()) ? wan.unversioned() : wan.preferred();
+            default -> wan.preferred();
         };
     }
 }
