@@ -121,7 +121,8 @@ final class CollectedRules {
     private void requestLimits() {
         String mode = settings.get(RpcKeys.REQUEST_LIMITS_MODE);
         if (!List.of("disabled", "permissive", "enforcing").contains(mode)) {
-            collected.add("limits.request_limits.mode: invalid mode: " + GoQuote.quote(mode));
+            collected.add("limits.request_limits.mode: invalid mode: " + GoQuote.quote(mode)
+                    + "; use \"disabled\", \"permissive\" or \"enforcing\"");
         }
     }
 

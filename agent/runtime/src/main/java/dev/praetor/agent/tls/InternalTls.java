@@ -296,14 +296,16 @@ public final class InternalTls implements TransportSecurity {
 
     private @Nullable String reason(@Nullable SSLSession session, String name) {
         if (session == null) {
-            return "connection is not over TLS";
+            return "connection is not over TLS. With verify_server_hostname, this server accepts Raft only from servers"
+                    + " that set verify_outgoing; remove verify_server_hostname here until every server does";
         }
         try {
             Certificate[] peerCertificates = session.getPeerCertificates();
             return clients.rejection(
                     Arrays.copyOf(peerCertificates, peerCertificates.length, X509Certificate[].class), name);
         } catch (SSLPeerUnverifiedException noCertificate) {
-            return "client didn't provide a certificate";
+            return "client didn't provide a certificate. With verify_server_hostname, this server accepts Raft only"
+                    + " from servers that set cert_file; remove verify_server_hostname here until every server does";
         }
     }
 }

@@ -334,9 +334,9 @@ class InternalTlsTest {
                     "operation=\"raft RPC\"");
         }
         assertThat(raft(tls("outgoing", null, ca))).isEmpty();
-        assertLogged("client didn't provide a certificate");
+        assertLogged("client didn't provide a certificate", "set cert_file; remove verify_server_hostname here");
         assertThat(raft(TransportSecurity.PLAIN)).isEmpty();
-        assertLogged("connection is not over TLS");
+        assertLogged("connection is not over TLS", "set verify_outgoing; remove verify_server_hostname here");
     }
 
     @Test
