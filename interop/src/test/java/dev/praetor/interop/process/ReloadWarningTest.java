@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,27 @@ final class ReloadWarningTest {
             Files.writeString(file, ACL.formatted("allow"));
             assertThat(agent.put("/v1/agent/reload", "").headers().firstValue("X-Praetor-Warning"))
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void aValueThatWouldFailTheNextStartFailsTheReload(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("agent.hcl"), "");
+        try (TestAgent agent = TestAgent.start(directory, List.of("-dev", "-config-file", file.toString()))) {
+            Map<String, String> errors = Map.of(
+                    "log_level = \"purple\"", "Invalid log level: purple",
+                    "enable_syslog = true syslog_facility = \"x\"", "invalid syslog_facility: X",
+                    "encrypt = \"YWJj\"", "key size must be",
+                    "acl { default_policy = \"Deny\" }", "Unsupported default ACL policy: Deny");
+            for (Map.Entry<String, String> error : errors.entrySet()) {
+                Files.writeString(file, error.getKey() + "\nservice { name = \"web\" }");
+
+                HttpResponse<String> reload = agent.put("/v1/agent/reload", "");
+
+                assertThat(reload.statusCode()).isEqualTo(500);
+                assertThat(reload.body()).contains(error.getValue());
+                assertThat(agent.get("/v1/agent/services").body()).doesNotContain("web");
+            }
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.praetor.agent.start.Logs;
 import dev.praetor.agent.start.ReloadFile;
 import dev.praetor.agent.start.ServiceManager;
 import dev.praetor.agent.start.StartException;
+import dev.praetor.agent.start.StartRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,10 +131,11 @@ final class Reloads implements Reload.Action {
             RuntimeConfig changed = loader.load();
             changed.warnings().forEach(log::warn);
             changed.unimplemented().forEach(log::warn);
+            StartRules.checkSettings(changed);
             running.reload(changed);
             autoReload(changed.autoReload());
             warnings = warnAboutUnapplied(running.startupConfig(), changed);
-            setLogLevel(changed.get(LogKeys.LEVEL));
+            logs.level(changed.get(LogKeys.LEVEL));
             error = null;
         } catch (StartException e) {
             error = e.text();
@@ -161,15 +163,6 @@ final class Reloads implements Reload.Action {
             found.add("these changed settings only seed a new cluster: " + seeds);
         }
         return found;
-    }
-
-    /** Sets the log level. An invalid level is ignored with a warning. */
-    private void setLogLevel(String name) {
-        try {
-            logs.level(name);
-        } catch (StartException e) {
-            log.atWarn().addKeyValue("level", name).log("Invalid log level in new configuration");
-        }
     }
 
     /** Like {@link #reload}, but logs errors instead of throwing them. */

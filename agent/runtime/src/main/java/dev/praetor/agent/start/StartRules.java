@@ -5,6 +5,7 @@ import dev.praetor.agent.config.RuntimeConfig;
 import dev.praetor.agent.config.Settings;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.GossipKeys;
+import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.NodeKeys;
 import dev.praetor.base.go.GoAddress;
 import dev.praetor.base.go.GoBase64;
@@ -32,9 +33,13 @@ public final class StartRules {
         }
     }
 
-    /** Like {@link #check}, without the machine-dependent checks. */
-    static void checkSettings(RuntimeConfig config) throws StartException {
+    /** Like {@link #check}, without the machine-dependent checks. A reload must pass them too. */
+    public static void checkSettings(RuntimeConfig config) throws StartException {
         Settings settings = config.settings();
+        Logs.parse(settings.get(LogKeys.LEVEL));
+        if (settings.get(LogKeys.ENABLE_SYSLOG)) {
+            Logs.facility(settings);
+        }
         String encrypt = settings.get(GossipKeys.ENCRYPT);
         if (!encrypt.isEmpty() && !KEY_SIZES.contains(GoBase64.decode(encrypt).bytes().length)) {
             throw new StartException("Failed to configure keyring: key size must be 16, 24 or 32 bytes");

@@ -2,7 +2,6 @@ package dev.praetor.agent.start;
 
 import dev.praetor.agent.check.ScriptPermission;
 import dev.praetor.agent.config.RuntimeConfig;
-import dev.praetor.agent.config.key.LogKeys;
 import dev.praetor.agent.config.key.ServiceKeys;
 import dev.praetor.agent.definition.ConfiguredDefinitions;
 import dev.praetor.agent.definition.ServiceDefinition;
@@ -40,10 +39,6 @@ public final class StartupDryRun {
     }
 
     private void check() throws StartException {
-        Logs.parse(config.get(LogKeys.LEVEL));
-        if (config.get(LogKeys.ENABLE_SYSLOG)) {
-            Logs.facility(config.settings());
-        }
         if (!config.node().id().isEmpty()) {
             NodeId.validate(config.node().id());
         }
