@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +43,17 @@ record AutoConfigResponse(
     }
 
     record Gossip(@Nullable Encryption encryption, List<String> retryJoinLan) {
-        /** Drops other join entries, with which a server could run a command on this machine. */
-        List<String> plainAddresses() {
-            return retryJoinLan.stream().filter(DiscoverSpec::isPlainAddress).toList();
+        /**
+         * Returns the entries of {@code retry_join}. The servers' addresses date from the enrollment, so the configured
+         * servers follow them, on the same gossip ports. Only plain addresses are taken from the response, because other
+         * entries would let a server run a command on this machine.
+         */
+        List<String> joinEntries(EnrollmentServers configured) {
+            List<String> enrolled =
+                    retryJoinLan.stream().filter(DiscoverSpec::isPlainAddress).toList();
+            return Stream.concat(enrolled.stream(), configured.onPortsOf(enrolled))
+                    .distinct()
+                    .toList();
         }
     }
 
@@ -93,11 +102,11 @@ record AutoConfigResponse(
     }
 
     /** Returns the settings as a JSON configuration file. It can turn TLS verification on, but never off. */
-    byte[] configFile() {
+    byte[] configFile(EnrollmentServers configured) {
         Map<String, Object> file = withoutDefaults(Map.of(
                 "datacenter", config.datacenter(),
                 "primary_datacenter", config.primaryDatacenter(),
-                "retry_join", config.gossip().plainAddresses(),
+                "retry_join", config.gossip().joinEntries(configured),
                 "acl", aclSettings(config.acl()),
                 "tls", tlsSettings(config.tls())));
         Encryption encryption = config.gossip().encryption();

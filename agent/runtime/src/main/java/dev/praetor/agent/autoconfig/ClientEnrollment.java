@@ -61,6 +61,7 @@ public final class ClientEnrollment implements AutoCloseable {
     private final Clock clock;
     private final boolean autoConfig;
     private final LeafKey key;
+    private final EnrollmentServers servers;
     private final EnrollmentClient client;
     private final AutoConfigFile file;
 
@@ -86,7 +87,8 @@ public final class ClientEnrollment implements AutoCloseable {
         this.clock = clock;
         this.autoConfig = config.settings().get(EnrollmentKeys.AUTO_CONFIG_ENABLED);
         this.key = key(config, autoConfig);
-        this.client = new EnrollmentClient(config, tls.internal(), EnrollmentServers.of(config, autoConfig)::resolve);
+        this.servers = EnrollmentServers.of(config, autoConfig);
+        this.client = new EnrollmentClient(config, tls.internal(), servers::resolve);
         this.file = new AutoConfigFile(autoConfig ? config.node().dataDirectory() : null);
     }
 
@@ -126,7 +128,7 @@ public final class ClientEnrollment implements AutoCloseable {
             use(stored.certificates());
         }
         if (response != null) {
-            configFile = response.configFile();
+            configFile = response.configFile(servers);
         }
     }
 

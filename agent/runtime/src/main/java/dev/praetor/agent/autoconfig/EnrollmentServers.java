@@ -12,6 +12,7 @@ import dev.praetor.base.go.GoParseException;
 import dev.praetor.base.time.OwnedTimers;
 import dev.praetor.base.time.SleepingTimers;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The servers that a client agent contacts for its first certificate.
@@ -48,6 +49,32 @@ record EnrollmentServers(List<String> entries, String port, boolean keepPorts) {
     /** Blocks while it queries cloud providers. */
     List<GoHostPort> resolve() {
         return addresses().stream().map(this::withPort).toList();
+    }
+
+    /** Returns the entries for joining the LAN pool: each host with each port of the given gossip addresses. */
+    Stream<String> onPortsOf(List<String> gossipAddresses) {
+        List<String> ports = gossipAddresses.stream()
+                .flatMap(EnrollmentServers::portOf)
+                .distinct()
+                .toList();
+        return entries.stream().flatMap(entry -> {
+            if (DiscoverSpec.isSpec(entry)) {
+                return DiscoverSpec.problem(entry) == null ? Stream.of(entry) : Stream.empty();
+            }
+            if (!DiscoverSpec.isPlainAddress(entry)) {
+                return Stream.empty();
+            }
+            String host = withPort(entry).host().replaceAll("[\\[\\]]", "");
+            return ports.isEmpty() ? Stream.of(host) : ports.stream().map(each -> GoHostPort.join(host, each));
+        });
+    }
+
+    private static Stream<String> portOf(String address) {
+        try {
+            return Stream.of(GoHostPort.split(address).port());
+        } catch (GoParseException noPort) {
+            return Stream.empty();
+        }
     }
 
     private List<String> addresses() {

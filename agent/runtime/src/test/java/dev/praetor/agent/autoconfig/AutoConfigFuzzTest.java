@@ -14,6 +14,7 @@ import dev.praetor.grpc.proto.MessageType;
 import dev.praetor.grpc.proto.ProtoJson;
 import dev.praetor.protocol.RpcException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 final class AutoConfigFuzzTest {
 
     private static final int ROUNDS = 5_000;
+    private static final EnrollmentServers NO_SERVERS = new EnrollmentServers(List.of(), "8300", true);
     private static final byte[] FILE = """
         {"Config": {"Datacenter": "dc1", "NodeName": "n", "ACL": {"Enabled": true, "Tokens": {"Agent": "secret"}},
           "Gossip": {"Encryption": {"Key": "secret", "VerifyIncoming": true}, "RetryJoinLAN": ["127.0.0.1:8301"]},
@@ -67,7 +69,7 @@ final class AutoConfigFuzzTest {
     }
 
     private static void use(AutoConfigResponse response) {
-        assertThat(JsonTree.parse(response.configFile())).isInstanceOf(Map.class);
+        assertThat(JsonTree.parse(response.configFile(NO_SERVERS))).isInstanceOf(Map.class);
         assertThat(response.certificates().connectCaRoots().all())
                 .isEqualTo(response.caRoots().roots());
         assertThat(ProtoJson.fromTree(RESPONSE, ProtoJson.toTree(RESPONSE, response)))
@@ -79,7 +81,7 @@ final class AutoConfigFuzzTest {
         AutoConfigResponse response = parse(FILE);
         assertThat(response.caRoots().roots().getFirst().serialNumber()).isEqualTo(-1);
         assertThat(response.caRoots().roots().getFirst().privateKeyBits()).isEqualTo(256);
-        assertThat(new String(response.configFile(), UTF_8))
+        assertThat(new String(response.configFile(NO_SERVERS), UTF_8))
                 .contains("\"agent\":\"secret\"", "\"encrypt_verify_outgoing\":false", "\"TLSv1_2\"");
         assertThat(response.toString()).doesNotContain("secret");
     }
@@ -91,8 +93,22 @@ final class AutoConfigFuzzTest {
               "{{ print `exec` `=true` }}", "provider=k8s kubeconfig=/tmp/plugin", "[fd00::1]:8301"]}}}
             """.getBytes(UTF_8));
 
-        assertThat(new String(response.configFile(), UTF_8))
+        assertThat(new String(response.configFile(NO_SERVERS), UTF_8))
                 .contains("\"retry_join\":[\"10.0.0.1:8301\",\"[fd00::1]:8301\"]");
+    }
+
+    @Test
+    void theConfiguredServersAreJoinedOnTheGossipPort() {
+        var configured = new EnrollmentServers(
+                List.of("servers.test", "127.0.0.1:9300", "[fd00::1]:8300", "fd00::2", "exec=/bin/servers"),
+                "8300",
+                true);
+
+        assertThat(parse(FILE).config().gossip().joinEntries(configured))
+                .containsExactly(
+                        "127.0.0.1:8301", "servers.test:8301", "[fd00::1]:8301", "[fd00::2]:8301", "exec=/bin/servers");
+        assertThat(new AutoConfigResponse.Gossip(null, List.of()).joinEntries(configured))
+                .containsExactly("servers.test", "127.0.0.1", "fd00::1", "fd00::2", "exec=/bin/servers");
     }
 
     @Test
