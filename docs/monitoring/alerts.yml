@@ -153,9 +153,9 @@ groups:
           summary: "Commits on {{ $labels.instance }} take more than 100 ms"
           description: Check the disks of the servers.
 
-      # Agents without a certificate report 0.
+      # Agents without a certificate file report 0. Consul's metric, the fallback, also covers short-lived certificates.
       - alert: PraetorCertificateExpiring
-        expr: (consul_agent_tls_cert_expiry != 0) < 30 * 86400
+        expr: ((consul_praetor_tls_file_expiry or consul_agent_tls_cert_expiry) != 0) < 30 * 86400
         for: 10m
         labels:
           severity: warning

@@ -5,6 +5,7 @@ import dev.praetor.agent.config.TlsConfig;
 import dev.praetor.agent.config.key.DnsKeys;
 import dev.praetor.agent.config.key.EnrollmentKeys;
 import dev.praetor.agent.config.key.HttpKeys;
+import dev.praetor.base.Lists;
 import dev.praetor.base.tls.CaCertificates;
 import dev.praetor.base.tls.Identity;
 import dev.praetor.base.tls.PemText;
@@ -177,7 +178,7 @@ public final class AgentTls {
         return loaded.checks();
     }
 
-    /** Returns the validity periods of the current certificates, one per file. */
+    /** Returns the validity periods of the current certificates: one per file, and one if the servers issued one. */
     public List<CertificateExpiry> expiries() {
         return loaded.expiries();
     }
@@ -266,7 +267,13 @@ public final class AgentTls {
                 grpcMaterial.serverTls(List.of(ServerTls.HTTP_2), config.grpc()),
                 checks,
                 rpc,
-                expiries);
+                Lists.concat(expiries, issuedExpiry(runtimeConfig, auto)));
+    }
+
+    private static List<CertificateExpiry> issuedExpiry(RuntimeConfig config, AutoTls auto) {
+        Identity issued = auto.identity();
+        String setting = config.get(EnrollmentKeys.AUTO_CONFIG_ENABLED) ? "auto_config" : "auto_encrypt";
+        return issued == null ? List.of() : List.of(CertificateExpiry.ofIssued(setting, issued.chain()));
     }
 
     private static List<String> httpsProtocols(RuntimeConfig config) {

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * The expiry of a configured certificate file. The log, the metric and {@code doctor} all use it. Pure.
+ * The expiry of a certificate or CA that the agent uses. The log, the metric and {@code doctor} all use it. Pure.
  *
- * @param setting {@code cert_file}, {@code ca_file} or {@code ca_path}
- * @param file a file or directory
+ * @param setting {@code cert_file}, {@code ca_file}, {@code ca_path}, {@code auto_encrypt} or {@code auto_config}
+ * @param file a file or directory; the word {@code certificate} for the last two settings
  * @param notBefore the first valid instant
  * @param notAfter the last valid instant
  * @param automatic whether the agent renews the certificate itself, and reports failures to do so
@@ -38,6 +38,26 @@ public record CertificateExpiry(String setting, String file, Instant notBefore, 
                 notBefore,
                 notAfter,
                 !directory.isEmpty() && Path.of(file).startsWith(directory));
+    }
+
+    /**
+     * Returns the expiry of a certificate that the servers issued to a client agent.
+     *
+     * @param setting {@code auto_encrypt} or {@code auto_config}
+     */
+    static CertificateExpiry ofIssued(String setting, List<X509Certificate> chain) {
+        // After a root rotation, the chain ends with a short-lived cross-signed certificate that servers do not need.
+        CertificateExpiry leaf = ofChain("", chain.subList(0, 1));
+        return new CertificateExpiry(setting, "certificate", leaf.notBefore, leaf.notAfter, true);
+    }
+
+    /** Returns whether the certificate is in a file, unlike one from {@link #ofIssued}. */
+    boolean isFile() {
+        return !setting.startsWith("auto_");
+    }
+
+    boolean isCa() {
+        return setting.startsWith("ca_");
     }
 
     /** Returns the earliest expiry in a chain, because all its certificates are needed. */

@@ -38,7 +38,7 @@ public final class CertificateExpiryMonitor {
     /**
      * Reporting starts with {@link #begin}.
      *
-     * @param expiries supplies the validity periods of the most recently loaded certificate files
+     * @param expiries supplies the validity periods of the current certificates
      */
     public CertificateExpiryMonitor(
             Supplier<List<CertificateExpiry>> expiries,
@@ -89,6 +89,13 @@ public final class CertificateExpiryMonitor {
             Gauge expiry = metrics.gauge("agent.tls.cert.expiry");
             expiry.set((double) Duration.between(now(), earliest.notAfter()).toSeconds());
         }
+        // An issued certificate lasts only days, so it would hide a file that needs to be replaced within weeks.
+        long files = expiries.get().stream()
+                .filter(CertificateExpiry::isFile)
+                .mapToLong(each -> Duration.between(now(), each.notAfter()).toSeconds())
+                .min()
+                .orElse(0);
+        metrics.gauge("praetor.tls.file_expiry").set((double) files);
     }
 
     /**
@@ -97,15 +104,14 @@ public final class CertificateExpiryMonitor {
     public SortedMap<String, String> stats() {
         SortedMap<String, String> stats = new TreeMap<>();
         CertificateExpiry earliest = earliestExpiry();
-        if (earliest != null
-                && expiries.get().stream().anyMatch(each -> each.setting().equals("cert_file"))) {
+        if (earliest != null && expiries.get().stream().anyMatch(each -> !each.isCa())) {
             stats.put("cert_expiry", earliest.notAfter().toString());
             stats.put("cert_state", earliest.isExpired(now()) ? "expired" : "valid");
         }
         return stats;
     }
 
-    /** Returns the first file to expire. A certificate is useless without its CA, so both count. */
+    /** Returns the first to expire. A certificate is useless without its CA, so both count. */
     private @Nullable CertificateExpiry earliestExpiry() {
         return expiries.get().stream()
                 .min(Comparator.comparing(CertificateExpiry::notAfter))

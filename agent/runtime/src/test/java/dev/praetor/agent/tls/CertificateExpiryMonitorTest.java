@@ -2,7 +2,9 @@ package dev.praetor.agent.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.praetor.agent.config.ConfigFixture;
 import dev.praetor.base.Lists;
+import dev.praetor.base.go.GoQuote;
 import dev.praetor.base.log.LogFormat;
 import dev.praetor.base.log.LogSystem;
 import dev.praetor.base.metrics.ManualMetrics;
@@ -12,8 +14,12 @@ import dev.praetor.base.time.ManualClock;
 import dev.praetor.base.time.ManualTimers;
 import dev.praetor.base.tls.CertificateAuthority;
 import dev.praetor.base.tls.EphemeralCa;
+import dev.praetor.base.tls.Identity;
+import dev.praetor.base.tls.PemText;
 import dev.praetor.base.tls.TlsException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -23,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.Level;
@@ -124,6 +131,39 @@ class CertificateExpiryMonitorTest {
             new CertificateExpiryMonitor(() -> files, ExpiryThresholds.NONE, clock, timers, metrics).begin();
             assertThat(new String(metrics.json(), StandardCharsets.UTF_8)).contains("cert.expiry\",\"Value\":500");
         }
+    }
+
+    @Test
+    void anIssuedCertificateCountsInConsulsMetricButDoesNotHideTheFiles(@TempDir Path directory) throws Exception {
+        ManualClock clock = new ManualClock();
+        ManualTimers timers = new ManualTimers(clock);
+        EphemeralCa ca = new EphemeralCa("authority");
+        Path caFile = Files.writeString(directory.resolve("ca.pem"), PemText.of(ca.certificate()));
+        AgentTls tls = AgentTls.load(ConfigFixture.dev(
+                "server = false auto_encrypt { tls = true }",
+                "tls { defaults { ca_file = " + GoQuote.quote(caFile.toString()) + " } }"));
+        KeyPair keys = CertificateAuthority.newKeys();
+        X509Certificate issued = ca.sign(
+                EphemeralCa.content("n", Duration.ofHours(-1), Duration.ofMinutes(10))
+                        .build(),
+                keys.getPublic());
+        tls.use(new AutoTls(new Identity(List.of(issued), keys.getPrivate()), List.of(), List.of(), false));
+        Instant now = issued.getNotAfter().toInstant().minusSeconds(500);
+        clock.stepWall(Duration.between(Instant.ofEpochMilli(clock.wallMillis()), now));
+        long caSeconds = ca.certificate().getNotAfter().toInstant().getEpochSecond() - now.getEpochSecond();
+
+        try (Metrics metrics = ManualMetrics.create(clock, timers)) {
+            var monitor = new CertificateExpiryMonitor(tls::expiries, ExpiryThresholds.NONE, clock, timers, metrics);
+            monitor.begin();
+
+            assertThat(new String(metrics.json(), StandardCharsets.UTF_8))
+                    .contains("cert.expiry\",\"Value\":500,", "file_expiry\",\"Value\":" + caSeconds + ",");
+            assertThat(monitor.stats())
+                    .containsEntry(
+                            "cert_expiry", issued.getNotAfter().toInstant().toString());
+        }
+        assertThat(tls.expiries().getLast().level(ExpiryThresholds.DEFAULT, Instant.ofEpochMilli(clock.wallMillis())))
+                .isNull();
     }
 
     @Test
