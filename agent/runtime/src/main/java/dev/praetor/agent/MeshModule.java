@@ -4,17 +4,21 @@ import dev.praetor.agent.Lifecycle.Stop;
 import dev.praetor.agent.config.key.TelemetryKeys;
 import dev.praetor.agent.connect.MeshCertificates;
 import dev.praetor.agent.http.handler.leaf.AgentConnectEndpoints;
-import dev.praetor.agent.http.handler.leaf.IntentionDefault;
 import dev.praetor.agent.http.handler.praetor.ExplainConnection;
 import dev.praetor.agent.join.GrpcAddressEndpoint;
 import dev.praetor.agent.xds.AgentMesh;
 import dev.praetor.base.time.Time;
 import dev.praetor.mesh.explain.ConnectionReader;
 import dev.praetor.mesh.leaf.LeafTelemetry;
+import dev.praetor.model.intention.IntentionDefault;
 import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The agent's part of the service mesh: leaf certificates, proxy configuration and their endpoints. */
 record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
+
+    private static final Logger log = LoggerFactory.getLogger("agent");
 
     static MeshModule install(AgentContext agent, ApiModule http) {
         Time time = agent.host.time();
@@ -37,7 +41,12 @@ record MeshModule(MeshCertificates certificates, AgentMesh proxies) {
                 time,
                 agent.metrics);
 
-        IntentionDefault intentions = IntentionDefault.of(agent.config);
+        IntentionDefault intentions = agent.config.intentionDefault();
+        if (agent.config.deniesMeshWithoutAcls()) {
+            log.warn("Proxies deny connections that no intention allows, because acl.default_policy is \"deny\", even"
+                    + " though ACLs are disabled. Praetor 0.8 and earlier allowed them. Set default_intention_policy"
+                    + " to \"deny\" to confirm this, or to \"allow\" to admit them");
+        }
         AgentConnectEndpoints.register(agent.routes, http.api(), http.guard(), certificates::read, intentions);
         proxies.register(agent.routes, http.guard());
         new GrpcAddressEndpoint(agent.config, agent.tls, agent::pools).register(agent.routes, http.guard());

@@ -19,7 +19,6 @@ import dev.praetor.agent.http.handler.ServerEndpoints;
 import dev.praetor.agent.http.handler.agent.AgentRoutes;
 import dev.praetor.agent.http.handler.agent.ClusterApi;
 import dev.praetor.agent.http.handler.leaf.AgentConnectEndpoints;
-import dev.praetor.agent.http.handler.leaf.IntentionDefault;
 import dev.praetor.agent.http.handler.ui.UiEndpoints;
 import dev.praetor.agent.local.DefinitionStore;
 import dev.praetor.agent.local.FileStore;
@@ -31,6 +30,7 @@ import dev.praetor.agent.sync.SyncSettings;
 import dev.praetor.base.time.Clock;
 import dev.praetor.base.time.SleepingTimers;
 import dev.praetor.check.CheckSettings;
+import dev.praetor.model.intention.IntentionDefault;
 import dev.praetor.model.operator.AutopilotConfig;
 import dev.praetor.protocol.auth.AclSettings;
 import dev.praetor.protocol.settings.ConnectSettings;
@@ -263,9 +263,26 @@ class AgentEndpointsTest {
         assertThat(put("internal/service-virtual-ip", "{\"Service\":\"web\",\"ManualVIPs\":[\"10.0.0.1\"]}")
                         .body())
                 .isEqualTo("{\"Found\":true,\"UnassignedFrom\":null}");
-        assertThat(put("internal/service-virtual-ip", "{\"Service\":\"web\",\"ManualVIPs\":[\"::1\"]}")
-                        .body())
-                .isEqualTo("\"::1\" is not a valid IPv4 address");
+        assertThat(assignVirtualIps("web", "10.0.0")).isEqualTo("\"10.0.0\" is not a valid IPv4 address");
+        assertThat(assignVirtualIps("web", "fe80::1%lo")).isEqualTo("\"fe80::1%lo\" is not a valid IPv6 address");
+    }
+
+    @Test
+    void aManualIpv6AddressHasOneSpellingAndOneOwner() {
+        put("config", "{\"Kind\":\"service-defaults\",\"Name\":\"web\"}");
+        put("config", "{\"Kind\":\"service-defaults\",\"Name\":\"api\"}");
+
+        assignVirtualIps("web", "FD86:0::0007", "fd86::7", "::ffff:10.0.0.1");
+
+        assertThat(get("discovery-chain/web").body()).contains("\"ManualVirtualIPs\":[\"10.0.0.1\",\"fd86::7\"]");
+        assertThat(assignVirtualIps("api", "fd86:0:0:0:0:0:0:7")).contains("\"Name\":\"web\"");
+        assertThat(get("discovery-chain/web").body()).contains("\"ManualVirtualIPs\":[\"10.0.0.1\"]");
+    }
+
+    private String assignVirtualIps(String service, String... addresses) {
+        String request =
+                "{\"Service\":\"%s\",\"ManualVIPs\":[\"%s\"]}".formatted(service, String.join("\",\"", addresses));
+        return put("internal/service-virtual-ip", request).body();
     }
 
     /** Patroni does this during a failover. */

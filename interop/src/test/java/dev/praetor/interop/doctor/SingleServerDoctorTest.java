@@ -450,6 +450,18 @@ final class SingleServerDoctorTest {
         }
     }
 
+    @Test
+    @Cures(Problem.MESH_DENIES_WITHOUT_ACLS)
+    void meshThatADisabledAclBlockCloses() throws Exception {
+        try (Node dev = new Node(directory, "dev", "127.0.0.1").dev()) {
+            dev.configure("acl", "acl { default_policy = \"deny\" }").start();
+            Fix fix = dev.doctor().finds(Problem.MESH_DENIES_WITHOUT_ACLS, "default_intention_policy = \"deny\"");
+            fix.runWith(directory.resolve("dev.snap"));
+            dev.configure("mesh", "default_intention_policy = \"deny\"").start();
+            fix.clearsOn(dev.doctor());
+        }
+    }
+
     /**
      * These problems concern the process. The launcher does not decode escapes, so it takes this server for a client.
      * Each start has an empty data directory, so the second server is also a rebuilt cluster.

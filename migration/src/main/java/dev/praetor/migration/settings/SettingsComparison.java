@@ -49,6 +49,11 @@ public final class SettingsComparison {
                 (fails ? failures : warnings).add(setting + " is " + describe(expected) + ", but " + describe(actual));
             }
         }
+        if (unknown.contains(SettingNames.INTENTION_POLICY)
+                && serversByValue(standbys, SettingNames.INTENTION_POLICY).containsKey("\"allow\"")) {
+            warnings.add("The new servers allow mesh connections that match no intention, so they open the mesh if"
+                    + " Consul's default_intention_policy or acl.default_policy closes it");
+        }
         return finding(failures, warnings, unknown, Names.join(List.copyOf(consul.keySet())));
     }
 
@@ -72,7 +77,10 @@ public final class SettingsComparison {
                 : Finding.warn(ID, String.join(". ", warnings), String.join(". ", fixes));
     }
 
-    /** Returns false for a setting of a feature that is disabled. The setting that enables it is compared instead. */
+    /**
+     * Returns false for a setting of a feature that is disabled. The setting that enables it is compared instead.
+     * Without ACLs, {@code acl.default_policy} still affects the mesh, but as part of the intention policy's value.
+     */
     private static boolean applies(String setting, Map<String, String> values) {
         if (!values.containsKey(setting)) {
             return false;
@@ -83,6 +91,10 @@ public final class SettingsComparison {
         if (setting.equals(SettingNames.TOKEN_REPLICATION)
                 && Objects.equals(values.get("datacenter"), values.get(SettingNames.PRIMARY_DATACENTER))) {
             return false;
+        }
+        if (setting.equals(SettingNames.DEFAULT_POLICY) && isOn(values, SettingNames.AUTO_CONFIG)) {
+            // Client agents receive it even without ACLs, and their proxies follow it.
+            return true;
         }
         if (setting.startsWith("acl.") && !setting.equals(SettingNames.ACL_ENABLED)) {
             return isOn(values, SettingNames.ACL_ENABLED);

@@ -14,11 +14,6 @@ import dev.praetor.model.acl.rule.ACLAuthorizationRequest;
 import dev.praetor.model.connect.CASignRequest;
 import dev.praetor.model.error.ErrorCode;
 import dev.praetor.model.federation.FederationState;
-import dev.praetor.model.intention.Intention;
-import dev.praetor.model.intention.IntentionMatchEntry;
-import dev.praetor.model.intention.IntentionQueryCheck;
-import dev.praetor.model.intention.IntentionQueryMatch;
-import dev.praetor.model.intention.IntentionQueryRequest;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.DatacentersRequest;
 import dev.praetor.model.request.KeyListRequest;
@@ -33,7 +28,6 @@ import dev.praetor.protocol.CatalogMethods;
 import dev.praetor.protocol.ConnectCaMethods;
 import dev.praetor.protocol.EnrollmentMethods;
 import dev.praetor.protocol.FederationMethods;
-import dev.praetor.protocol.IntentionMethods;
 import dev.praetor.protocol.KvMethods;
 import dev.praetor.protocol.Method;
 import dev.praetor.protocol.SessionMethods;
@@ -52,11 +46,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Infers a Consul server's settings from its responses on the server port. No call changes anything: those that are not
  * reads are invalid on purpose. A setting that cannot be inferred is omitted. Calls block. Owned by one thread.
+ *
+ * <p>The default intention policy cannot be inferred. {@code Intention.Check} seems to reveal it, but unlike Consul's
+ * proxies it ignores {@code default_intention_policy}, and always allows when ACLs are disabled.
  */
 final class SettingsProbe {
     private static final Logger LOG = LoggerFactory.getLogger("agent.server.migration");
 
-    /** A name for keys, services and nodes that no rule or intention is expected to mention. */
+    /** A name for keys and nodes that no rule is expected to mention. */
     private static final String UNUSED = "praetor-settings-probe";
 
     private static final QueryOptions ANONYMOUS =
@@ -106,7 +103,6 @@ final class SettingsProbe {
                 !failsWith(ErrorCode.MESH_DISABLED, ConnectCaMethods.ROOTS, in(server.datacenter(), options))));
         attempt(() -> put(SettingNames.PEERING, sources.consulHasPeering(token)));
         attempt(this::autoConfig);
-        attempt(() -> intentionPolicy(options));
         attempt(() -> sessionTtlMin(token));
         if (hasAcls()) {
             attempt(this::keyListPolicy);
@@ -226,26 +222,6 @@ final class SettingsProbe {
                 return;
             }
         }
-    }
-
-    /** An intention from {@code *} to {@code *} hides the default, until someone deletes it. */
-    private void intentionPolicy(QueryOptions options) throws IOException {
-        var match = new IntentionQueryMatch("source", List.of(new IntentionMatchEntry("", "default", UNUSED)), false);
-        for (List<Intention> matches : Lists.orEmpty(call(
-                        IntentionMethods.MATCH,
-                        new IntentionQueryRequest(server.datacenter(), "", match, null, null, options))
-                .matches())) {
-            if (Lists.orEmpty(matches).stream()
-                    .anyMatch(intention -> intention.destinationName().equals("*"))) {
-                return;
-            }
-        }
-        var check = new IntentionQueryCheck("default", UNUSED, "default", UNUSED, "", "", "consul");
-        boolean allowed = call(
-                        IntentionMethods.CHECK,
-                        new IntentionQueryRequest(server.datacenter(), "", null, check, null, options))
-                .allowed();
-        put(SettingNames.INTENTION_POLICY, allowed ? "allow" : "deny");
     }
 
     /** The TTL is above the fixed maximum, so the error states the allowed range. */

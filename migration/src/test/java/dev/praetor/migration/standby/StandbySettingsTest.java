@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ final class StandbySettingsTest {
         private boolean approved;
         private boolean portResponds = true;
         private String objection = "";
+        private Map<String, String> reported = Map.of();
 
         @Override
         public Map<String, String> own() {
@@ -83,7 +85,7 @@ final class StandbySettingsTest {
 
         @Override
         public Map<String, String> reportedBy(ServerMember server, String token) {
-            return Map.of();
+            return reported;
         }
 
         @Override
@@ -218,6 +220,28 @@ final class StandbySettingsTest {
         assertThat(preflight().level()).isEqualTo("fail");
         assertThat(preflight().message())
                 .isEqualTo(setting + " is " + MATCHING.get(setting) + " on server-9, but " + value + " on server-3");
+    }
+
+    /** This server's {@code Intention.Check} denies in every row, and must not overrule the report or replace it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        "allow" | "allow" | ok   | match
+        "allow" | "deny"  | fail | default_intention_policy is "allow" on server-9
+        "deny"  | "allow" | fail | default_intention_policy is "deny" on server-9
+                | "deny"  | warn | unknown: default_intention_policy
+                | "allow" | warn | they open the mesh
+        """)
+    void thePreflightTakesTheIntentionPolicyOnlyFromAReport(
+            @Nullable String consul, String own, String level, String message) throws IOException {
+        agent.reported = consul == null ? Map.of() : Map.of("default_intention_policy", consul);
+        agent.own.putAll(Map.of("connect.enabled", "true", "default_intention_policy", own));
+        report(2, agent.own);
+        report(3, agent.own);
+
+        Finding finding = preflight();
+
+        assertThat(finding.level()).isEqualTo(level);
+        assertThat(finding.message()).contains(message);
     }
 
     @Test

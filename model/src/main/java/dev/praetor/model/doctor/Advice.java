@@ -225,6 +225,10 @@ public record Advice(Situation situation) {
                 secure("Once every agent has the key, set encrypt_verify_outgoing = true on all of them and restart"
                         + " them. Then do the same with encrypt_verify_incoming = true");
             case ACLS_DISABLED -> enableAcls();
+            case MESH_DENIES_WITHOUT_ACLS ->
+                restart("Create intentions for the calls that must work, and set default_intention_policy = \"deny\"."
+                        + " To admit every caller instead, set it to \"allow\". Then restart the agent; see"
+                        + " docs/mesh/intentions.md#default-policy");
 
             case NO_GRPC_PORT, GRPC_CLOSED_TO_PEERS ->
                 "On each of these machines, run: praetor setup grpc"
@@ -370,6 +374,9 @@ public record Advice(Situation situation) {
     private String renew(String setting) {
         if (!setting.isEmpty()) {
             return "Replace " + setting + " and run: praetor reload";
+        }
+        if (!situation.is(Fact.ENROLLED) && !situation.is(Fact.SERVER)) {
+            return "Check the clock. If it is right, correct the renewal error in this agent's log";
         }
         return "Check the clock. If it is right, "
                 + (situation.is(Fact.SERVER) ? "restart this server, which then issues itself a certificate" : REJOIN);

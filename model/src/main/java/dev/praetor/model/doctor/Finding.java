@@ -43,6 +43,7 @@ public record Finding(
             "tls",
             "gossip",
             "acl",
+            "intentions",
             "membership",
             "grpc",
             "proxies",

@@ -104,6 +104,7 @@ public enum Problem {
     GOSSIP_UNENCRYPTED("gossip", "warn"),
     GOSSIP_ENCRYPTION_OPTIONAL("gossip", "warn"),
     ACLS_DISABLED("acl", "warn"),
+    MESH_DENIES_WITHOUT_ACLS("intentions", "warn"),
     /** The directory. */
     MEMBERSHIP_NOT_STORED("membership", "warn"),
     /** The configuration directory. */

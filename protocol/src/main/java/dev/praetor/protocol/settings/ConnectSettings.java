@@ -1,5 +1,6 @@
 package dev.praetor.protocol.settings;
 
+import dev.praetor.model.intention.IntentionDefault;
 import dev.praetor.protocol.auth.AclSettings;
 import java.util.List;
 import java.util.Map;
@@ -86,9 +87,7 @@ public record ConnectSettings(
 
     /** Returns whether proxies allow a connection that matches no intention. */
     public boolean allowsByDefault(AclSettings acl) {
-        return defaultIntentionPolicy.isEmpty()
-                ? !acl.enabled() || acl.allowByDefault()
-                : defaultIntentionPolicy.equals("allow");
+        return IntentionDefault.of(defaultIntentionPolicy, acl.allowByDefault()).allow();
     }
 
     /** Omits the provider's settings. */

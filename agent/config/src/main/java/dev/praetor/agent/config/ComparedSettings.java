@@ -1,6 +1,5 @@
 package dev.praetor.agent.config;
 
-import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.AllKeys;
 import dev.praetor.agent.config.key.DnsKeys;
 import dev.praetor.agent.config.key.Key;
@@ -116,9 +115,11 @@ public final class ComparedSettings {
         if (key.equals(DnsKeys.DOMAIN)) {
             return domain(config.get(DnsKeys.DOMAIN));
         }
-        if (key.equals(MeshKeys.DEFAULT_INTENTION_POLICY)
-                && settings.get(MeshKeys.DEFAULT_INTENTION_POLICY).isEmpty()) {
-            return settings.get(AclKeys.ENABLED) ? settings.get(AclKeys.DEFAULT_POLICY) : "allow";
+        if (key.equals(MeshKeys.DEFAULT_INTENTION_POLICY)) {
+            return config.intentionDefault().action();
+        }
+        if (key.equals(MeshKeys.ENABLED)) {
+            return ConnectConfig.isEnabled(settings);
         }
         TlsConfig.Listener rpc = config.tls().internalRpc();
         if (key.equals(TlsKeys.INTERNAL_RPC.verifyIncoming)) {

@@ -19,19 +19,27 @@ public final class ConnectConfig {
     public static ConnectSettings of(Settings settings) {
         String provider = settings.get(MeshKeys.CA_PROVIDER);
         Map<String, Object> config = caConfig(settings);
-        boolean issuesToAgents = settings.get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)
-                || settings.get(EnrollmentKeys.AUTHORIZATION_ENABLED);
         String domain = settings.get(DnsKeys.DOMAIN);
         return new ConnectSettings(
-                settings.get(MeshKeys.ENABLED) || issuesToAgents,
+                isEnabled(settings),
                 provider,
                 config,
                 settings.get(MeshKeys.CA_CREDENTIAL_DIRS),
                 domain.endsWith(".") ? domain.substring(0, domain.length() - 1) : domain,
-                issuesToAgents || !provider.isEmpty() || !config.isEmpty(),
+                issuesToAgents(settings) || !provider.isEmpty() || !config.isEmpty(),
                 settings.get(MeshKeys.DEFAULT_INTENTION_POLICY),
                 Enrollment.NONE,
                 AwsSigner.NONE);
+    }
+
+    /** Returns whether the mesh is enabled. Certificates for agents need its CA, so they override {@code connect.enabled}. */
+    static boolean isEnabled(Settings settings) {
+        return settings.get(MeshKeys.ENABLED) || issuesToAgents(settings);
+    }
+
+    private static boolean issuesToAgents(Settings settings) {
+        return settings.get(EnrollmentKeys.AUTO_ENCRYPT_ALLOW_TLS)
+                || settings.get(EnrollmentKeys.AUTHORIZATION_ENABLED);
     }
 
     /** Returns {@code connect.ca_config} with the keys of the HTTP API. */

@@ -13,6 +13,7 @@ import dev.praetor.agent.config.key.ServerKeys;
 import dev.praetor.agent.config.key.TlsKeys;
 import dev.praetor.base.json.JsonNumber;
 import dev.praetor.base.json.JsonTree;
+import dev.praetor.model.intention.IntentionDefault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,26 +57,30 @@ public final class ReportedSettings {
     public static Map<String, String> parse(@Nullable Object debugConfig) {
         Map<String, String> values = new TreeMap<>();
         for (Key<?> key : AllKeys.current()) {
-            String field = FIELDS.getOrDefault(
-                    key, key.debugFields().isEmpty() ? "" : key.debugFields().getFirst());
-            Object found = find(debugConfig, field, key.kind());
+            Object found = find(debugConfig, key);
             Object value = found == null ? null : convert(key, found);
             if (value != null) {
                 values.put(key.name(), ComparedSettings.text(value));
             }
         }
-        // Releases without the setting also derive it from the ACL settings.
-        String intentions = MeshKeys.DEFAULT_INTENTION_POLICY.name();
-        String acls = values.get(AclKeys.ENABLED.name());
-        String aclPolicy = values.get(AclKeys.DEFAULT_POLICY.name());
-        if (values.getOrDefault(intentions, "\"\"").equals("\"\"") && acls != null && aclPolicy != null) {
-            values.put(intentions, acls.equals("true") ? aclPolicy : "\"allow\"");
+        if (find(debugConfig, AclKeys.DEFAULT_POLICY) instanceof String aclPolicy) {
+            // Older releases lack the setting. Consul's proxies ignore an unknown value, while Praetor's deny.
+            String policy = find(debugConfig, MeshKeys.DEFAULT_INTENTION_POLICY) instanceof String set
+                            && List.of("allow", "deny").contains(set)
+                    ? set
+                    : "";
+            values.put(
+                    MeshKeys.DEFAULT_INTENTION_POLICY.name(),
+                    ComparedSettings.text(IntentionDefault.of(policy, aclPolicy.equals("allow"))
+                            .action()));
         }
         return values;
     }
 
     /** Returns null if the field is missing. Go writes an empty list or map as null. */
-    private static @Nullable Object find(@Nullable Object tree, String path, Kind kind) {
+    private static @Nullable Object find(@Nullable Object tree, Key<?> key) {
+        String path = FIELDS.getOrDefault(
+                key, key.debugFields().isEmpty() ? "" : key.debugFields().getFirst());
         Object value = tree;
         for (String name : path.split("\\.", -1)) {
             if (!(value instanceof Map<?, ?> object) || !object.containsKey(name)) {
@@ -83,10 +88,10 @@ public final class ReportedSettings {
             }
             value = object.get(name);
         }
-        if (value == null && kind == Kind.STRINGS) {
+        if (value == null && key.kind() == Kind.STRINGS) {
             return List.of();
         }
-        return value == null && kind == Kind.MAP ? Map.of() : value;
+        return value == null && key.kind() == Kind.MAP ? Map.of() : value;
     }
 
     private static @Nullable Object convert(Key<?> key, Object value) {

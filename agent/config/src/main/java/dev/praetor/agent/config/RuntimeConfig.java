@@ -3,7 +3,9 @@ package dev.praetor.agent.config;
 import dev.praetor.agent.config.key.AclKeys;
 import dev.praetor.agent.config.key.HttpKeys;
 import dev.praetor.agent.config.key.Key;
+import dev.praetor.agent.config.key.MeshKeys;
 import dev.praetor.model.config.entry.ConfigEntry;
+import dev.praetor.model.intention.IntentionDefault;
 import dev.praetor.protocol.auth.AclTtls;
 import dev.praetor.protocol.auth.RemoteSettings;
 import dev.praetor.protocol.settings.QueryTimes;
@@ -41,6 +43,22 @@ public record RuntimeConfig(
     /** Returns whether {@code acl.default_policy} allows the operations that no rule matches. */
     public boolean allowsByDefault() {
         return get(AclKeys.DEFAULT_POLICY).equals("allow");
+    }
+
+    /** Returns the decision for connections that match no intention. */
+    public IntentionDefault intentionDefault() {
+        return IntentionDefault.of(get(MeshKeys.DEFAULT_INTENTION_POLICY), allowsByDefault());
+    }
+
+    /**
+     * Returns whether the mesh denies by default only because of an {@code acl} block that is disabled, which the
+     * operator may not expect. A client agent serves proxies whatever its own {@code connect.enabled} is.
+     */
+    public boolean deniesMeshWithoutAcls() {
+        return !intentionDefault().allow()
+                && get(MeshKeys.DEFAULT_INTENTION_POLICY).isEmpty()
+                && !get(AclKeys.ENABLED)
+                && (!node.server() || ConnectConfig.isEnabled(settings));
     }
 
     /** Returns the settings for resolving tokens on remote servers. */

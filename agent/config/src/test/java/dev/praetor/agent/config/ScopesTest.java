@@ -180,6 +180,13 @@ class ScopesTest {
     }
 
     @Test
+    void aMeshThatAutoEncryptEnablesIsEnabled() throws ConfigException {
+        assertThat(ComparedSettings.of(
+                        ConfigFixture.dev("connect { enabled = false } auto_encrypt { allow_tls = true }")))
+                .containsEntry("connect.enabled", "true");
+    }
+
+    @Test
     void spellingIsNoDifference() throws ConfigException {
         assertThat(ComparedSettings.of(ConfigFixture.dev("""
             domain = "consul"

@@ -32,7 +32,15 @@ record AgentChecks(
         DiskUsage disk,
         Instant now) {
     List<Observation> findings() {
-        return List.of(DiskUsage.check(List.of(disk)), checkCertificates(), tls(), gossip(), acl());
+        List<Observation> findings =
+                new ArrayList<>(List.of(DiskUsage.check(List.of(disk)), checkCertificates(), tls(), gossip(), acl()));
+        if (config.deniesMeshWithoutAcls()) {
+            findings.add(Problem.MESH_DENIES_WITHOUT_ACLS.observed(
+                    "Proxies on " + config.node().name()
+                            + " deny connections that no intention allows, because acl.default_policy is \"deny\","
+                            + " even though ACLs are disabled. Praetor 0.8 and earlier allowed them"));
+        }
+        return findings;
     }
 
     private Observation checkCertificates() {

@@ -11,7 +11,6 @@ import dev.praetor.agent.http.JsonLists;
 import dev.praetor.agent.http.QueryMetaHeaders;
 import dev.praetor.agent.http.Response;
 import dev.praetor.agent.http.Routes;
-import dev.praetor.agent.http.handler.leaf.IntentionDefault;
 import dev.praetor.agent.local.LocalCheck;
 import dev.praetor.agent.local.LocalProxies;
 import dev.praetor.agent.local.LocalService;
@@ -211,7 +210,7 @@ public final class AgentMesh {
                         .filter(domain -> !domain.isEmpty())
                         .map(domain -> domain.endsWith(".") ? domain : domain + ".")
                         .toList(),
-                IntentionDefault.of(config).allow(),
+                config.intentionDefault().allow(),
                 router,
                 grants(server),
                 server == null ? own : new CatalogRegistrations(own, server.watches(), time.timers()),

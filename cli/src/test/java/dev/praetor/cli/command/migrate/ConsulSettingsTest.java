@@ -20,6 +20,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,6 +120,31 @@ final class ConsulSettingsTest {
         assertThat(alone.message()).isEqualTo("Not compared, because Consul's values are unknown: domain");
         assertThat(split.level()).isEqualTo("fail");
         assertThat(split.message()).isEqualTo("domain is \"consul\" on p2 and \"example\" on p1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # Consul's default_intention_policy | the standby's auto_config | difference
+        ''    | false | default_intention_policy is "deny" on c1, but "allow" on p1
+        allow | true  | acl.default_policy is "deny" on c1, but "allow" on p1
+        allow | false | match
+        """)
+    void findsAForgottenDefaultPolicyWhereverItAppliesWithoutAcls(String policy, boolean autoConfig, String message)
+            throws Exception {
+        Map<String, String> standby = standby("acl { enabled = false default_policy = \"allow\" }");
+        standby.put("auto_config.authorization.enabled", Boolean.toString(autoConfig));
+        Map<String, String> consul = new HashMap<>(standby);
+        consul.putAll(ReportedSettings.parse(Map.of(
+                "ACLsEnabled",
+                false,
+                "ACLResolverSettings",
+                Map.of("ACLDefaultPolicy", "deny"),
+                "DefaultIntentionPolicy",
+                policy)));
+
+        assertThat(SettingsComparison.of(Map.of("c1", consul), Map.of("p1", standby))
+                        .message())
+                .contains(message);
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class EnrollmentKeys {
     public static final Key<List<String>> SERVER_ADDRESSES = KEYS.strings(
                     "auto_config.server_addresses", List.of(), "AutoConfig.ServerAddresses")
             .scope(Scope.LOCAL)
-            .doc("Servers to send the request to.");
+            .doc("Servers to send the request to. The agent also joins these hosts, in case the servers have moved.");
     public static final Key<String> INTRO_TOKEN =
             KEYS.text("auto_config.intro_token", "").scope(Scope.LOCAL).doc("JWT that authorizes the request.");
     public static final Key<String> INTRO_TOKEN_FILE = KEYS.text(

@@ -45,7 +45,8 @@ public final class MeshKeys {
             KEYS.flag("peering.enabled", true, "PeeringEnabled").doc("Enables cluster peering.");
     public static final Key<String> DEFAULT_INTENTION_POLICY = KEYS.text(
                     "default_intention_policy", "", "DefaultIntentionPolicy")
-            .doc("Decision if no intention matches: `allow` or `deny`. Defaults to the ACL default policy.");
+            .doc("Decision if no intention matches: `allow` or `deny`. Defaults to `acl.default_policy`, even"
+                    + " without ACLs.");
     public static final Key<List<Map<String, Object>>> BOOTSTRAP_ENTRIES = KEYS.objects(
                     "config_entries.bootstrap", Kind.ENTRIES)
             .seed("run praetor config write")

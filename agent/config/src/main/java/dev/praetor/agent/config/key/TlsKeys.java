@@ -54,7 +54,9 @@ public final class TlsKeys {
             verifyOutgoing = keys.flag(block + "verify_outgoing", false)
                     .doc("Requires TLS and a trusted certificate from servers. Rejected in `grpc`.");
             verifyServerHostname = keys.flag(block + "verify_server_hostname", false)
-                    .doc("Also requires that certificate to name a server. Rejected in `https` and `grpc`.");
+                    .doc("Also requires that certificate to name a server. A server then [rejects"
+                            + " Raft](../operate/security/manual-tls.md#enable-tls-on-a-running-cluster) without"
+                            + " such a certificate. Rejected in `https` and `grpc`.");
             useAutoCert = keys.flag(block + "use_auto_cert", false)
                     .doc("Serves the auto-encrypt certificate. Valid only in `grpc`.");
         }

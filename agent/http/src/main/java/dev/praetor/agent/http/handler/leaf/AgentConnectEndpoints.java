@@ -17,6 +17,7 @@ import dev.praetor.model.connect.IndexedCARoots;
 import dev.praetor.model.connect.IndexedCARootsCodec;
 import dev.praetor.model.connect.IssuedCert;
 import dev.praetor.model.connect.IssuedCertCodec;
+import dev.praetor.model.intention.IntentionDefault;
 import dev.praetor.model.request.DCSpecificRequest;
 import dev.praetor.model.request.QueryOptions;
 import dev.praetor.model.request.QueryOptionsBuilder;

@@ -15,6 +15,7 @@ import dev.praetor.model.acl.rule.Resource;
 import dev.praetor.model.connect.SpiffeId;
 import dev.praetor.model.intention.IndexedIntentionMatches;
 import dev.praetor.model.intention.Intention;
+import dev.praetor.model.intention.IntentionDefault;
 import dev.praetor.model.intention.IntentionMatchEntry;
 import dev.praetor.model.intention.IntentionQueryMatch;
 import dev.praetor.model.intention.IntentionQueryRequest;
