@@ -7,6 +7,7 @@ import dev.praetor.server.failing.Subject;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +61,17 @@ public interface ReplicatedKind<S, R> {
         return Subject.of(Resource.ACL, name(), key);
     }
 
-    /** Returns an object with the same effect to store while this one is rejected, or null if there is none. */
-    default @Nullable R substitute(R rejected) {
+    /**
+     * Returns why an object must not be stored yet, or an empty string.
+     *
+     * @param failingKinds the {@linkplain #metric kinds} with objects that cannot be stored
+     */
+    default String obstacle(StateSnapshot state, R written, Set<String> failingKinds) {
+        return "";
+    }
+
+    /** Returns an object with the same effect to store while this one is rejected, unless none is needed. */
+    default @Nullable R substitute(StateSnapshot state, R rejected) {
         return null;
     }
 

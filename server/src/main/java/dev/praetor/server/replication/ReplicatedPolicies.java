@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param datacenter the primary datacenter
  */
 record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicyListStub, ACLPolicy> {
+    static final String METRIC = "acl-policies";
 
     @Override
     public String name() {
@@ -33,7 +34,7 @@ record ReplicatedPolicies(String datacenter) implements ReplicatedKind<ACLPolicy
 
     @Override
     public String metric() {
-        return "acl-policies";
+        return METRIC;
     }
 
     @Override

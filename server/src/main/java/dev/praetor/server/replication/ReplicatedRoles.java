@@ -16,14 +16,16 @@ import dev.praetor.state.acl.AclTables;
 import dev.praetor.state.command.Command;
 import dev.praetor.state.modules.MessageType;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Replicates roles. A role may arrive before the policies it references.
+ * Replicates roles. A role may arrive before the policies it references, unless those are failing.
  *
  * @param datacenter the primary datacenter
  */
 record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACLRole> {
+    static final String METRIC = "acl-roles";
 
     @Override
     public String name() {
@@ -32,7 +34,7 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
 
     @Override
     public String metric() {
-        return "acl-roles";
+        return METRIC;
     }
 
     @Override
@@ -73,6 +75,15 @@ record ReplicatedRoles(String datacenter) implements ReplicatedKind<ACLRole, ACL
     @Override
     public List<Command> commands(List<String> removed, List<ACLRole> written) {
         return Stream.concat(removals(removed), writes(written)).toList();
+    }
+
+    @Override
+    public String obstacle(StateSnapshot state, ACLRole written, Set<String> failingKinds) {
+        ACLRole stored = state.table(AclTables.ROLES).rows().get(AclTables.key(written.id()));
+        return failingKinds.contains(ReplicatedPolicies.METRIC)
+                ? AclRows.missingLink(
+                        state, AclTables.POLICIES, stored == null ? null : stored.policies(), written.policies())
+                : "";
     }
 
     private static Stream<Command> removals(List<String> keys) {

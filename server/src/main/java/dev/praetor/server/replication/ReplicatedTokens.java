@@ -23,6 +23,7 @@ import dev.praetor.state.modules.MessageType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -151,10 +152,26 @@ record ReplicatedTokens(String datacenter, BooleanSupplier linksReplicated)
      * still counts as outdated.
      */
     @Override
-    public @Nullable ACLToken substitute(ACLToken rejected) {
-        return rejected.name().isEmpty()
-                ? null
-                : ACLTokenBuilder.from(rejected).name("").hash(null).build();
+    public @Nullable ACLToken substitute(StateSnapshot state, ACLToken rejected) {
+        ACLToken stored = state.table(AclTables.TOKENS).rows().get(AclTables.key(rejected.accessorId()));
+        ACLToken unnamed = ACLTokenBuilder.from(rejected)
+                .name("")
+                .hash(null)
+                .raftIndex(stored == null ? rejected.raftIndex() : stored.raftIndex())
+                .build();
+        return rejected.name().isEmpty() || unnamed.equals(stored) ? null : unnamed;
+    }
+
+    @Override
+    public String obstacle(StateSnapshot state, ACLToken written, Set<String> failingKinds) {
+        ACLToken stored = state.table(AclTables.TOKENS).rows().get(AclTables.key(written.accessorId()));
+        String policy = failingKinds.contains(ReplicatedPolicies.METRIC)
+                ? AclRows.missingLink(
+                        state, AclTables.POLICIES, stored == null ? null : stored.policies(), written.policies())
+                : "";
+        return policy.isEmpty() && failingKinds.contains(ReplicatedRoles.METRIC)
+                ? AclRows.missingLink(state, AclTables.ROLES, stored == null ? null : stored.roles(), written.roles())
+                : policy;
     }
 
     private static Stream<Command> removals(List<String> keys) {

@@ -107,7 +107,7 @@ record Round<S, R>(
                 Entry entry = kind.fetchedEntry(object);
                 changes.add(new Change<>(entry.key(), entry.index(), object));
             }
-            return new RoundWrites<>(kind, tools, term, failures)
+            return new RoundWrites<>(kind, tools, term)
                     .store(changes, postponed)
                     .map(rejected -> new Result<>(including(progress, objects), rejected, postponed));
         });

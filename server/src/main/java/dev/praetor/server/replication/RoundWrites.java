@@ -2,7 +2,6 @@ package dev.praetor.server.replication;
 
 import dev.praetor.base.Lists;
 import dev.praetor.base.reply.Reply;
-import dev.praetor.server.failing.Failures;
 import dev.praetor.state.StateSnapshot;
 import dev.praetor.state.command.Command;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Stores the changes of one round, so that a change that is rejected holds up no other. Runs on the leader's executor.
@@ -23,7 +21,7 @@ import java.util.stream.Collectors;
  * <p>It first applies all changes in as few commands as possible. A command fails as a whole, so after an error it
  * applies each change that is still missing on its own, which also tells which error belongs to which object.
  */
-record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long term, Failures failures) {
+record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long term) {
     /** Single changes share the wait for a server that does not respond to the feature gate. */
     private static final int SINGLES_IN_FLIGHT = 64;
 
@@ -36,10 +34,20 @@ record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long
      */
     Reply<List<Rejection<R>>> store(List<Change<R>> changes, List<String> postponed) {
         StateSnapshot state = tools.consensus().snapshot();
-        Map<Boolean, List<Change<R>>> byWaiting = changes.stream()
-                .collect(Collectors.partitioningBy(change -> kind.needsGuards(state, change.key(), change.object())));
-        List<Change<R>> waiting = byWaiting.getOrDefault(true, List.of());
-        return storeAll(byWaiting.getOrDefault(false, List.of())).then(rejected -> {
+        Set<String> failingKinds = tools.failures().incomplete();
+        List<Rejection<R>> blocked = new ArrayList<>();
+        List<Change<R>> waiting = new ArrayList<>();
+        List<Change<R>> ready = new ArrayList<>();
+        for (Change<R> change : changes) {
+            R object = change.object();
+            String obstacle = object == null ? "" : kind.obstacle(state, object, failingKinds);
+            if (obstacle.isEmpty()) {
+                (kind.needsGuards(state, change.key(), object) ? waiting : ready).add(change);
+            } else {
+                blocked.add(new Rejection<>(change, obstacle));
+            }
+        }
+        return storeAll(ready).map(more -> Lists.concat(blocked, more)).then(rejected -> {
             boolean unguarded = postponed.stream().anyMatch(kind::isGuard)
                     || rejected.stream()
                             .anyMatch(each -> kind.isGuard(each.change().key()));
@@ -88,9 +96,8 @@ record RoundWrites<S, R>(ReplicatedKind<S, R> kind, ReplicationTools tools, long
         List<Change<R>> owners = new ArrayList<>();
         for (Change<R> change : changes) {
             R object = change.object();
-            R substitute = object == null || failures.contains(change.key(), change.version())
-                    ? null
-                    : kind.substitute(object);
+            R substitute =
+                    object == null ? null : kind.substitute(tools.consensus().snapshot(), object);
             if (substitute != null) {
                 commands.addAll(commands(List.of(new Change<>(change.key(), change.version(), substitute))));
             }

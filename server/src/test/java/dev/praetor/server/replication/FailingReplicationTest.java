@@ -155,10 +155,12 @@ class FailingReplicationTest {
     private void assertKeepsFailing(String kind, String entry, String error) {
         advance(70);
         int before = requests;
+        long index = state().index();
         advance(60);
         assertThat(requests - before).as("a list and a fetch for each retry").isBetween(1, 6);
         assertThat(TestFailures.of(secondary)).singleElement().asString().contains(entry, error);
         assertThat(kinds.current()).containsOnlyKeys(kind);
+        assertThat(state().table(AclTables.TOKENS).lastChange()).isLessThanOrEqualTo(index);
     }
 
     private void upgrade() {
@@ -228,6 +230,39 @@ class FailingReplicationTest {
         assertThat(replica(AclTables.POLICIES, grown.id()))
                 .extracting(ACLPolicy::description)
                 .isEqualTo(LARGE);
+    }
+
+    @Test
+    void noTokenOrRoleIsStoredWithoutItsFailingDenyPolicy() {
+        ACLToken existing = set(new ACLTokenBuilder());
+        advance(3);
+        TestFailures.fillStore(cluster, secondary);
+        ACLPolicy deny =
+                set(new ACLPolicyBuilder().name("deny").description(LARGE).rules("acl = \"deny\""));
+        advance(1);
+        List<ACLLink> policies = List.of(new ACLLink(deny.id(), ""));
+        ACLRole role = set(new ACLRoleBuilder().name("restricted").policies(policies));
+        advance(1);
+        ACLToken direct = set(new ACLTokenBuilder().policies(policies));
+        set(ACLTokenBuilder.from(existing).roles(List.of(new ACLLink(role.id(), ""))));
+        advance(10);
+
+        assertThat(replica(AclTables.ROLES, role.id())).isNull();
+        assertThat(replica(AclTables.TOKENS, existing.accessorId()))
+                .extracting(ACLToken::roles)
+                .isNull();
+        assertThat(TestFailures.of(secondary))
+                .hasSize(4)
+                .filteredOn(each -> each.contains("links to"))
+                .hasSize(3);
+
+        TestFailures.limitStore(cluster, 2);
+        advance(60);
+        assertRecovers();
+        assertThat(replica(AclTables.TOKENS, direct.accessorId())).isNotNull();
+        assertThat(replica(AclTables.TOKENS, existing.accessorId()))
+                .extracting(ACLToken::roles)
+                .isNotNull();
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.praetor.protocol.settings.CleanupSettings;
 import dev.praetor.rpc.ServerAddress;
 import dev.praetor.server.FakeGossip;
 import dev.praetor.server.TestCluster;
+import dev.praetor.server.TestFailures;
 import dev.praetor.server.TestRestores;
 import dev.praetor.server.TestServer;
 import dev.praetor.server.heartbeat.Fleet.Agent;
@@ -92,6 +93,22 @@ class HeartbeatsTest {
         agent.frozen = false;
         fleet.advance(12);
         assertThat(fleet.health("web")).isEqualTo("passing");
+    }
+
+    @Test
+    void anAgentThatDoesNotFitIntoTheStoreDelaysNoFailure() {
+        Agent agent = joined("web");
+        TestFailures.fillStore(fleet.cluster, leader());
+        fleet.join("new");
+
+        agent.frozen = true;
+        fleet.advance(20);
+        assertThat(fleet.health("web")).isEqualTo("critical");
+        assertThat(fleet.health("new")).isEqualTo("absent");
+
+        TestFailures.limitStore(fleet.cluster, 2);
+        fleet.advance(12);
+        assertThat(fleet.health("new")).isEqualTo("passing");
     }
 
     @Test
